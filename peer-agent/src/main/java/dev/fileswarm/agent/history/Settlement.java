@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * crash. Not thread-safe.
  *
  * <pre>
- * a program still writes it, or it is an edit   gets a conflict name; with --force, goes to history as a discarded edit
+ * a program may write it, or it is an edit      gets a conflict name; with --force, goes to history as a discarded edit
  * it is the base's file                         goes to history
  * it equals the new version's file              is dropped
  * its path is still vacant, after a failure     goes back
@@ -102,6 +102,7 @@ final class Settlement {
      * @param modes those that the displaced files have had; null if they are unknown
      */
     Outcome run(boolean isComplete, @Nullable Modes modes) throws IOException, InterruptedException {
+        journal.forEachSlot(slot -> usage.expect(Stream.of(slot.file(), slot.aside())));
         journal.forEachSlot(slot -> judge(slot, isComplete));
         changedFolders.forEach(DurableFiles::syncFolder);
         Map<String, String> discarded = new TreeMap<>();
@@ -143,8 +144,10 @@ final class Settlement {
         StepProbe.step(slot.origin());
         DiskEntry found = examine(path, expected);
         if (!isExpendable(found, expected, hasWriter)) {
-            if (hasWriter == Answer.YES || found.isFolder() || !found.hasContentOf(pair.next()))
-                nameAsConflict(path, slot, journal.terms().sharesCopies());
+            // A copy that is kept only because its writers are unknown is of no use to other machines.
+            boolean isPrecaution = hasWriter == Answer.UNKNOWN && found.hasContentOf(pair.former());
+            if (hasWriter != Answer.NO || found.isFolder() || !found.hasContentOf(pair.next()))
+                nameAsConflict(path, slot, journal.terms().sharesCopies() && !isPrecaution);
         } else if (isFile
                 && journal.terms().isRollback()
                 && (intake == null || !intake.admits(status.identity().sizeBytes()))) {
@@ -180,7 +183,7 @@ final class Settlement {
             throws IOException, InterruptedException {
         if (found.isFolder()) return false;
         if (journal.terms().force()) return true;
-        if (hasWriter == Answer.YES || expected.isConflict()) return false;
+        if (hasWriter != Answer.NO || expected.isConflict()) return false;
         return Expectation.stampOf(found) == expected.stamp()
                 || found.hasContentOf(expected.entries().former());
     }

@@ -39,6 +39,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,9 +134,14 @@ public final class FileTarget implements JobTarget {
                 "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
     }
 
-    private boolean isInUse(Path target) {
-        return Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)
-                && new FilesInUse(FileUsage.current(), /* base= */ null).contains(request.fileName(), target);
+    private boolean isInUse(Path target) throws StoreException {
+        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return false;
+        FileUsage usage = FileUsage.current();
+        usage.expect(Stream.of(target));
+        FilesInUse files = new FilesInUse(usage, /* base= */ null);
+        boolean isInUse = files.contains(request.fileName(), target);
+        files.requireKnown(target);
+        return isInUse;
     }
 
     /** With {@code --force} an existing file is no error, but it may be the wanted one. Partial data takes precedence. */

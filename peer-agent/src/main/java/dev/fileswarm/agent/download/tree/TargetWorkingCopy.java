@@ -126,7 +126,7 @@ final class TargetWorkingCopy implements Closeable {
     /** Fails if the plan would lose the user's data, and names the files. */
     void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
         // This spares a person the wait for the download. The check that counts is made just before the placement.
-        if (!request.destination().runsByItself()) checkWriters(plan, /* mayDefer= */ false, _ -> {});
+        if (!request.destination().runsByItself()) checkWriters(plan, /* mayDefer= */ false);
         if (plan.conflicts().count() == 0
                 || (request.destination().conflictLabel() != null
                         && (plan.canKeepBoth() || request.destination().runsByItself()))) return;
@@ -144,9 +144,8 @@ final class TargetWorkingCopy implements Closeable {
     }
 
     /** Fails if a program is writing a file that the plan replaces. That holds with {@code --force} too, since its later writes would be lost. A sync defers such files. */
-    private void checkWriters(UpdatePlan plan, boolean mayDefer, AgentListener listener)
-            throws AgentException, IOException {
-        PathList inUse = plan.filesInUse(FileUsage.current(), text -> listener.on(new AgentEvent.Warning(text)));
+    private void checkWriters(UpdatePlan plan, boolean mayDefer) throws AgentException, IOException {
+        PathList inUse = plan.filesInUse(FileUsage.current());
         if (inUse.count() == 0) return;
         if (mayDefer
                 && request.destination().runsByItself()
@@ -190,7 +189,7 @@ final class TargetWorkingCopy implements Closeable {
             HistoryRecorder history,
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        if (plan != null) checkWriters(plan, mayDefer, listener);
+        if (plan != null) checkWriters(plan, mayDefer);
         if (checkout != null && ancestor != null)
             history.keepSuperseded(tree.artifact(), checkout, ancestor.droppedChanges(checkout, index));
         if (checkout != null && !isCurrent()) checkout.beginUpdate(part, indexFile);

@@ -57,10 +57,12 @@ public final class Checkout implements Closeable {
 
     /** The deferred files, if programs are still writing all of them. Empty if the next update has something to do. */
     public List<String> deferredFilesInUse() {
-        FilesInUse inUse = new FilesInUse(FileUsage.current(), base);
         List<String> files = deferral.paths().stream()
                 .filter(path -> !(base.index().find(path).orElse(null) instanceof TreeEntry.Folder))
                 .toList();
+        FileUsage usage = FileUsage.current();
+        usage.expect(files.stream().map(path -> PathNames.current().locate(path(), path)));
+        FilesInUse inUse = new FilesInUse(usage, base);
         return files.stream()
                         .allMatch(
                                 path -> inUse.contains(path, PathNames.current().locate(path(), path)))

@@ -63,9 +63,11 @@ record ConflictSettler(HistoryRecorder recorder) {
             throw ErrorCode.FILE_REFUSED.exception(
                     "history cannot keep " + TreePaths.quote(path) + ", so it has not been removed",
                     "keep both, or delete it yourself");
-        if (!ExtraFiles.deleteIfIdle(found, FileUsage.current()))
+        FileUsage usage = FileUsage.current();
+        usage.expect(Stream.of(file));
+        if (!ExtraFiles.deleteIfIdle(found, usage))
             throw ErrorCode.FILE_EXISTS.exception(
-                    "a program is writing " + TreePaths.quote(path), "close it, and choose again");
+                    "a program may be writing " + TreePaths.quote(path), "close it, and choose again");
     }
 
     private boolean keep(FolderStatus folder, String path, DiskEntry found) throws IOException, InterruptedException {

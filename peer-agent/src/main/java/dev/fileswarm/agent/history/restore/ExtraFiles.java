@@ -230,6 +230,7 @@ final class ExtraFiles {
         Map<String, String> discarded = new TreeMap<>();
         List<Extra> staying = new ArrayList<>();
         FileUsage usage = FileUsage.current();
+        usage.expect(extras.stream().map(extra -> extra.found().path()));
         for (Extra extra : extras) {
             String content = kept.get(pathInArtifact(extra));
             if ((content == null && extra.published() == null) || !deleteIfIdle(extra.found(), usage)) {

@@ -228,9 +228,8 @@ public final class Restorer {
         HashProgress progress = copying(request, listener);
         try (KeyedLock.Held _ = targets.acquire(request.target())) {
             recorder.recover(request.target(), listener);
-            UpdatePlan plan = Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS)
-                    ? plan(excerpt, request, progress, listener)
-                    : null;
+            UpdatePlan plan =
+                    Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS) ? plan(excerpt, request, progress) : null;
             excerpt.requireFiles(plan);
             Superseded superseded = null;
             try (AssembledTree tree = assemble(excerpt, request, plan, listener)) {
@@ -281,7 +280,7 @@ public final class Restorer {
             recorder.trees().workingCopies().privateStreams().add(excerpt.held().artifact(), excerpt.files());
     }
 
-    private static UpdatePlan plan(Excerpt excerpt, FetchRequest request, HashProgress progress, AgentListener listener)
+    private static UpdatePlan plan(Excerpt excerpt, FetchRequest request, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
         Path target = request.target();
         FetchTarget destination = request.destination();
@@ -303,7 +302,7 @@ public final class Restorer {
                     target + " exists and differs from " + excerpt.reference()
                             + (isFile ? "" : ": " + plan.conflicts().names()),
                     "add --force to replace it, or choose another name (-o NAME)");
-        PathList inUse = plan.filesInUse(FileUsage.current(), text -> listener.on(new AgentEvent.Warning(text)));
+        PathList inUse = plan.filesInUse(FileUsage.current());
         if (inUse.count() > 0)
             throw ErrorCode.FILE_IN_USE.exception(
                     "nothing was restored, because a program is writing " + inUse.names(),

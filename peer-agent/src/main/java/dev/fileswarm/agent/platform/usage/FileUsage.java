@@ -4,6 +4,7 @@ import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One look at the files that processes use. It sees only the processes that the system lets this account inspect.
@@ -12,6 +13,10 @@ import java.util.Optional;
  * files needs a new instance, and an instance that is never asked costs nothing. Not thread-safe.
  */
 public interface FileUsage {
+    /** What the user can do about a {@link #problem}. */
+    String REMEDY =
+            "install lsof if it is missing; if it is slow, unmount the network shares that no longer answer, and try again in a minute";
+
     /** The answer of a guard. */
     enum Answer {
         YES,
@@ -34,6 +39,12 @@ public interface FileUsage {
     static FileUsage current() {
         return of(Platform.current());
     }
+
+    /**
+     * Names files that the questions will be about, so that a search can be limited to them. Call it before the first question. Other files
+     * may still be asked about. A platform whose search is cheap does not read the stream.
+     */
+    default void expect(Stream<Path> files) {}
 
     /** Whether another process has the file open for writing. */
     Answer isOpenForWriting(Path file);

@@ -1,15 +1,21 @@
 package dev.fileswarm.agent.platform.usage;
 
 import dev.fileswarm.agent.base.time.Clock;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -22,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Runs {@code lsof} with a time limit. Thread-safe.
  *
  * <p>A dead network mount can block {@code lsof} so that even SIGKILL does not end it. A thread of its own therefore starts it and reads
- * its output, and the caller waits only for the time limit. After a timeout, callers get that failure at once until the process has ended
- * and a pause has passed.
+ * its output, and the caller waits only for the time limit. After a timeout, callers of the same kind of search get that failure at once
+ * until the process has ended and a pause has passed.
  *
  * <p>Only options of lsof 4.91 may be used, which is the version that macOS has.
  */
@@ -37,6 +43,8 @@ public final class Lsof {
             SYSTEM_PROGRAM.canExecute() ? SYSTEM_PROGRAM.getPath() : "lsof", Duration.ofSeconds(10), Clock.system());
 
     private static final String UNUSABLE = "lsof gives no usable answer";
+    private static final String INTERRUPTED = "the wait for lsof was interrupted";
+    private static final String FORMAT = "-F0" + LsofListing.FIELDS;
     private static final int MAX_OUTPUT_BYTES = 64 << 20;
 
     /** The working folder, the mapped files and the descriptors. With a selection, lsof on Linux does not repeat them for each thread. */
@@ -53,7 +61,13 @@ public final class Lsof {
     /** Guarded by {@link #turn}. */
     private @Nullable LsofListing latest;
 
-    private volatile @Nullable Timeout timeout;
+    /** Many open files slow down the search of all processes, and a dead mount that of named files. So either may work without the other. */
+    private enum Search {
+        PROCESSES,
+        NAMED_FILES
+    }
+
+    private final Map<Search, Timeout> timeouts = new ConcurrentHashMap<>();
 
     private record Timeout(FutureTask<String> run, long nanos) {}
 
@@ -70,7 +84,8 @@ public final class Lsof {
      */
     public Optional<List<String>> run(String... arguments) {
         try {
-            return Optional.of(outputOf(arguments).lines().toList());
+            return Optional.of(
+                    outputOf(Search.PROCESSES, List.of(arguments)).lines().toList());
         } catch (IOException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -80,7 +95,7 @@ public final class Lsof {
     }
 
     /**
-     * Lists the files of all processes. That costs about as much as asking for one file, and no file name becomes an argument.
+     * Lists the files of all processes.
      *
      * <p>Callers that arrive during a run share the next one, so each waits for at most twice the time limit.
      */
@@ -100,14 +115,42 @@ public final class Lsof {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return LsofListing.failed("the wait for lsof was interrupted");
+            return LsofListing.failed(INTERRUPTED);
         }
     }
 
     private LsofListing listNow() throws InterruptedException {
+        // With -b, lsof avoids calls that can block.
+        return listing(Search.PROCESSES, List.of("-b", "-d", DESCRIPTORS, FORMAT));
+    }
+
+    /**
+     * Lists the uses of some regular files. lsof skips a file that it cannot examine, so this process has them all open meanwhile. The
+     * listing is valid only for those files that it shows as open in this process.
+     */
+    LsofListing list(Collection<Path> files) {
+        // lsof examines no named file with -b. Instead, -S limits each call that can block to 2 s.
+        List<String> arguments = new ArrayList<>(List.of("-S", "2", FORMAT, "-f", "--"));
+        List<FileChannel> opened = new ArrayList<>();
+        try (Closeable _ = () -> {
+            for (FileChannel channel : opened) channel.close();
+        }) {
+            for (Path file : files) {
+                opened.add(FileChannel.open(file));
+                arguments.add(file.toAbsolutePath().toString());
+            }
+            return listing(Search.NAMED_FILES, arguments);
+        } catch (IOException e) {
+            return LsofListing.failed("a file cannot be opened");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return LsofListing.failed(INTERRUPTED);
+        }
+    }
+
+    private LsofListing listing(Search search, List<String> arguments) throws InterruptedException {
         try {
-            // With -b, lsof avoids calls that can block.
-            LsofListing listing = LsofListing.parse(outputOf("-b", "-d", DESCRIPTORS, "-F0" + LsofListing.FIELDS));
+            LsofListing listing = LsofListing.parse(outputOf(search, arguments));
             // The exit status does not tell a failure from an empty result, but a real listing includes this process.
             return listing.hasDescriptorOf(ProcessHandle.current().pid()) ? listing : LsofListing.failed(UNUSABLE);
         } catch (NumberFormatException e) {
@@ -118,17 +161,17 @@ public final class Lsof {
     }
 
     /** Returns one character for each byte. The message of a failure is for the user. */
-    private String outputOf(String... arguments) throws IOException, InterruptedException {
-        Timeout last = timeout;
+    private String outputOf(Search search, List<String> arguments) throws IOException, InterruptedException {
+        Timeout last = timeouts.get(search);
         if (last != null && (!last.run().isDone() || clock.nanos() - last.nanos() < PAUSE.toNanos()))
             throw new IOException(tooSlow());
         CompletableFuture<ProcessHandle> started = new CompletableFuture<>();
-        FutureTask<String> run = new FutureTask<>(() -> execute(List.of(arguments), started));
+        FutureTask<String> run = new FutureTask<>(() -> execute(arguments, started));
         Thread.ofPlatform().daemon().name("fileswarm-lsof").start(run);
         try {
             return run.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            timeout = new Timeout(run, clock.nanos());
+            timeouts.put(search, new Timeout(run, clock.nanos()));
             throw new IOException(tooSlow(), e);
         } catch (ExecutionException e) {
             throw new IOException(started.isDone() ? UNUSABLE : "lsof is not installed, or cannot be started", e);

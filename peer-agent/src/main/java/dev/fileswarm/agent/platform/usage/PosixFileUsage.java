@@ -4,19 +4,31 @@ import dev.fileswarm.agent.platform.usage.LsofListing.Access;
 import dev.fileswarm.agent.platform.usage.LsofListing.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers all questions from one run of {@link Lsof}. Files are recognised by their numbers, and folders by their paths. */
+/**
+ * Asks {@link Lsof} once about the expected files. One listing of all processes answers the other questions, and those that the first run
+ * has left open. Files are recognised by their numbers, and folders by their paths.
+ */
 final class PosixFileUsage implements FileUsage {
     /** On macOS, a path such as {@code /Users} also exists below this one, and neither is a symbolic link. */
     private static final String DATA_VOLUME = "/System/Volumes/Data";
 
+    /** More files may not fit on a command line. */
+    static final int MAX_EXPECTED = 500;
+
     private final long self = ProcessHandle.current().pid();
     private final Lsof lsof;
+    private final Set<Path> expected = new LinkedHashSet<>();
+    private @Nullable LsofListing ofExpected;
     private @Nullable LsofListing listing;
 
     PosixFileUsage(Lsof lsof) {
@@ -29,16 +41,24 @@ final class PosixFileUsage implements FileUsage {
     }
 
     @Override
+    public void expect(Stream<Path> files) {
+        files.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .limit(MAX_EXPECTED + 1L - expected.size())
+                .forEach(expected::add);
+    }
+
+    @Override
     public Answer isOpenForWriting(Path file) {
-        if (problem().isPresent()) return Answer.UNKNOWN;
-        return Answer.of(usesOf(file).stream().anyMatch(use -> use.access() == Access.WRITE && use.pid() != self));
+        List<Entry> uses = usesOf(file);
+        if (uses == null) return Answer.UNKNOWN;
+        return Answer.of(uses.stream().anyMatch(use -> use.access() == Access.WRITE && use.pid() != self));
     }
 
     /** A mapping counts as writable if its process also has the file open for writing, as SQLite and Python's mmap do. */
     @Override
     public Answer isMappedForWriting(Path file) {
-        if (problem().isPresent()) return Answer.UNKNOWN;
         List<Entry> uses = usesOf(file);
+        if (uses == null) return Answer.UNKNOWN;
         List<Long> mappers = uses.stream()
                 .filter(use -> use.access() == Access.MAPPED)
                 .map(Entry::pid)
@@ -54,14 +74,25 @@ final class PosixFileUsage implements FileUsage {
         return listing().withInode(inode).stream().anyMatch(use -> use.access() == Access.MAPPED);
     }
 
+    /** Returns null if the uses are unknown. */
+    private @Nullable List<Entry> usesOf(Path file) {
+        if (expected.size() <= MAX_EXPECTED && expected.contains(file)) {
+            if (ofExpected == null) ofExpected = lsof.list(expected);
+            List<Entry> uses = usesIn(ofExpected, file);
+            if (uses.stream().anyMatch(use -> use.pid() == self)) return uses;
+        }
+        if (Files.notExists(file)) return List.of();
+        return problem().isPresent() ? null : usesIn(listing(), file);
+    }
+
     /**
      * A device number has 32 bits on macOS, which the JDK and lsof widen differently. Some file systems show another device to lsof than
      * to {@code stat}, so an equal path also counts.
      */
-    private List<Entry> usesOf(Path file) {
+    private static List<Entry> usesIn(LsofListing listing, Path file) {
         try {
             FileNumber number = FileNumber.of(file);
-            List<Entry> candidates = listing().withInode(number.inode());
+            List<Entry> candidates = listing.withInode(number.inode());
             if (candidates.isEmpty()) return candidates;
             String name = LsofListing.spell(file.toRealPath());
             return candidates.stream()

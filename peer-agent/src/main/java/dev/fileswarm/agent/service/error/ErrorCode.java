@@ -110,7 +110,9 @@ public enum ErrorCode {
     NAME_REFUSED(Kind.FAILED, "This name cannot be shared or written"),
     OUTPUT_NAME_REFUSED("name-refused", Kind.USAGE, "The name given with `get -o` is invalid"),
     FILE_EXISTS(Kind.FAILED, "The target exists, or `get --delete` has had to leave files"),
-    FILE_IN_USE(Kind.FAILED, "Another download or import is using the target"),
+    FILE_IN_USE(
+            Kind.FAILED,
+            "Another download or import is using the target, or [a program may be](guards.md#if-lsof-is-missing-or-slow)"),
     PATH_DIFFERS(Kind.FAILED, "A path means [another file to the agent](command-line.md#paths-and-the-agent)"),
     NO_PERMISSION(Kind.NOT_ALLOWED, "The file system refuses access"),
     FILE_ACCESS(Kind.NOT_ALLOWED, "The file system does not let the command open a file"),

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,11 @@ class FileUsageTest {
             assertThat(usage.useOf(file.getParent()).answer()).isEqualTo(Answer.YES);
             assertThat(usage.isOpenForWriting(idle)).isEqualTo(Answer.NO);
             assertThat(usage.useOf(idle.getParent()).answer()).isEqualTo(Answer.NO);
+
+            FileUsage told = usage();
+            told.expect(Stream.of(file, idle, folder.resolve("missing")));
+            assertThat(told.isOpenForWriting(file)).isEqualTo(Answer.YES);
+            assertThat(told.isOpenForWriting(idle)).isEqualTo(Answer.NO);
         }
     }
 

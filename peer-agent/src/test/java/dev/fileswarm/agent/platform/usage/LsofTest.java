@@ -3,6 +3,7 @@ package dev.fileswarm.agent.platform.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -11,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +28,7 @@ class LsofTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
     private static final Duration AMPLE = Duration.ofSeconds(30);
     private static final String TOO_SLOW = "lsof did not answer within 1 s";
+    private static final String REAL = "PATH=/usr/sbin:$PATH exec lsof \"$@\"";
     private static final String LIST_CALLER =
             "printf 'p%s|cjava|\\nf3|ar|tREG|D0x1|i9|n/modules|\\n' $PPID | tr '|' '\\000'\n";
 
@@ -93,6 +97,61 @@ class LsofTest {
         }
 
         assertThat(folder.resolve("calls")).hasContent("-n -P -w -b -d cwd,txt,mem,0-999999999 -F0pcfatDin");
+    }
+
+    @Test
+    @Needs(Ability.POSIX_PROGRAMS)
+    void only_the_expected_files_are_asked_about() throws IOException {
+        Path written = Files.createFile(folder.resolve("written"));
+        Path idle = Files.createFile(folder.resolve("idle"));
+        FileUsage usage = new PosixFileUsage(standIn(AMPLE, REAL));
+        usage.expect(Stream.of(written, folder.resolve("missing"), idle));
+
+        try (PausedWriter _ = new PausedWriter(written)) {
+            assertThat(usage.isOpenForWriting(written)).isEqualTo(Answer.YES);
+            assertThat(usage.isOpenForWriting(idle)).isEqualTo(Answer.NO);
+            assertThat(usage.isMappedForWriting(idle)).isEqualTo(Answer.NO);
+        }
+        assertThat(folder.resolve("calls")).hasContent("-n -P -w -S 2 -F0pcfatDin -f -- " + written + " " + idle);
+    }
+
+    @Test
+    @Needs(Ability.POSIX_PROGRAMS)
+    void a_file_that_lsof_has_skipped_is_not_taken_for_unused() throws IOException {
+        Path listed = Files.createFile(folder.resolve("listed"));
+        Path skipped = Files.createFile(folder.resolve("skipped"));
+        FileUsage usage =
+                new PosixFileUsage(standIn(AMPLE, "[ $4 = -b ] && exit 1\nset -- -F0pcfatDin listed\n" + REAL));
+        usage.expect(Stream.of(listed, skipped));
+
+        assertThat(usage.isOpenForWriting(listed)).isEqualTo(Answer.NO);
+        assertThat(usage.isOpenForWriting(skipped)).isEqualTo(Answer.UNKNOWN);
+    }
+
+    @Test
+    @Needs(Ability.POSIX_PROGRAMS)
+    void all_processes_are_listed_if_the_search_for_named_files_hangs() throws IOException {
+        Path file = Files.createFile(folder.resolve("file"));
+        Lsof lsof = standIn(Duration.ofSeconds(2), "[ $4 = -b ] || exec sleep 600\n" + LIST_CALLER);
+
+        for (int pass = 0; pass < 2; pass++) {
+            FileUsage usage = new PosixFileUsage(lsof);
+            usage.expect(Stream.of(file));
+            assertThat(usage.isOpenForWriting(file)).isEqualTo(Answer.NO);
+        }
+        assertThat(folder.resolve("calls")).content().hasLineCount(3).containsOnlyOnce(file.toString());
+    }
+
+    @Test
+    @Needs(Ability.POSIX_PROGRAMS)
+    void too_many_files_for_a_command_line_are_found_in_one_listing() throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (int i = 0; i <= PosixFileUsage.MAX_EXPECTED; i++) files.add(Files.createFile(folder.resolve("f" + i)));
+        FileUsage usage = new PosixFileUsage(standIn(AMPLE, LIST_CALLER));
+        usage.expect(files.stream());
+
+        assertThat(files).allMatch(file -> usage.isOpenForWriting(file) == Answer.NO);
+        assertThat(folder.resolve("calls")).content().hasLineCount(1).doesNotContain(folder.toString());
     }
 
     /** macOS lists each mapping as {@code txt}, and may name a file by its path on the data volume. lsof 4.91 leaves a backslash single. */

@@ -59,13 +59,11 @@ record PlatformCheck(Platform platform, FileUsage usage) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(List.of(Finding.fine("platform", platform.toString())));
         usage.problem()
-                .ifPresent(
-                        problem -> findings.add(
-                                Finding.caution(
-                                        GUARD,
-                                        "get can replace a file that a program is writing, and subscriptions keep their old versions",
-                                        problem,
-                                        "install lsof if it is missing; if it is slow, unmount the network shares that no longer answer")));
+                .ifPresent(problem -> findings.add(Finding.caution(
+                        GUARD,
+                        "get and sync may refuse to replace files, and subscriptions keep their old versions",
+                        problem,
+                        FileUsage.REMEDY)));
         for (Gap gap : platform == Platform.WINDOWS ? GAPS_OF_WINDOWS : GAPS) {
             if (!platform.has(gap.ability()))
                 findings.add(Finding.caution(GUARD, gap.what(), gap.why(), gap.whatToTry()));

@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.content.tree.staging;
 
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the files that an update must not replace or remove now. The program that writes one would lose its writes, or damage the new
  * file. Each pass over files needs a new instance.
  *
- * <p>A file whose writers are unknown counts as unused, since it would otherwise block every update.
+ * <p>A file whose writers are unknown counts as in use. {@link #requireKnown} then gives the user the cause.
  */
 public final class FilesInUse {
     private static final String SQLITE_LOG_SUFFIX = "-wal";
@@ -29,7 +29,7 @@ public final class FilesInUse {
     public boolean contains(String path, Path location) {
         Answer isOpen = usage.isOpenForWriting(location);
         isUnknown |= isOpen == Answer.UNKNOWN;
-        return isOpen == Answer.YES
+        return isOpen != Answer.NO
                 || usage.isMappedForWriting(location) == Answer.YES
                 || hasOwnLog(path, location)
                 || usage.blocksRename(location);
@@ -41,8 +41,14 @@ public final class FilesInUse {
                 && (base == null || base.index().find(path + SQLITE_LOG_SUFFIX).isEmpty());
     }
 
-    /** Says why the writers of some file could not be found. */
-    Optional<String> problem() {
-        return isUnknown ? usage.problem() : Optional.empty();
+    /** Fails if the writers of a file that was asked about could not be found. The target is the file or folder that is being updated. */
+    public void requireKnown(Path target) throws StoreException {
+        if (!isUnknown) return;
+        throw new StoreException(
+                StoreException.Kind.LOCKED,
+                target,
+                target + " is not updated, because a program may be writing what would be replaced: "
+                        + usage.problem().orElse("the system does not say"),
+                FileUsage.REMEDY + ". Or get the version under another name (-o NAME)");
     }
 }

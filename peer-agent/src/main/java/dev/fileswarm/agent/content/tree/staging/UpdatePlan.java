@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -360,24 +361,22 @@ public final class UpdatePlan {
                 && (former == null || former.selection().selectsAll());
     }
 
-    /**
-     * The files to replace or remove that are {@linkplain FilesInUse in use} now.
-     *
-     * @param warnings is told if the processes cannot be searched
-     */
-    public PathList filesInUse(FileUsage usage, Consumer<String> warnings) throws IOException {
+    /** The files to replace or remove that are {@linkplain FilesInUse in use} now. Fails if that cannot be found out. */
+    public PathList filesInUse(FileUsage usage) throws IOException {
         PathList.Builder found = new PathList.Builder();
         if (replaced.isEmpty()) return found.build();
+        usage.expect(replacedPairs().map(this::locate));
         FilesInUse inUse = new FilesInUse(usage, former);
-        int position = 0;
-        for (EntryPair pair : pairs()) {
-            if (replaced.get(position++) && inUse.contains(pair.any().path(), locate(pair)))
-                found.add(pair.any().path());
-        }
-        inUse.problem()
-                .ifPresent(problem -> warnings.accept(
-                        "cannot tell whether a program is writing the files to replace in " + target + ": " + problem));
+        replacedPairs()
+                .filter(pair -> inUse.contains(pair.any().path(), locate(pair)))
+                .forEach(pair -> found.add(pair.any().path()));
+        inUse.requireKnown(target);
         return found.build();
+    }
+
+    private Stream<EntryPair> replacedPairs() {
+        AtomicInteger position = new AtomicInteger();
+        return StreamSupport.stream(pairs().spliterator(), false).filter(_ -> replaced.get(position.getAndIncrement()));
     }
 
     /**
