@@ -172,7 +172,7 @@ class SyncGuardsTest extends SyncFixture {
     @Test
     void the_files_of_another_private_artifact_hold_the_push() throws Exception {
         Path salaries = Files.createDirectory(folder.resolve("salaries"));
-        Files.writeString(salaries.resolve("2027.csv"), "ben,1");
+        Files.writeString(salaries.resolve("2027.csv"), "ben,4100");
         anna().push(
                         PushRequest.of(salaries, PushTarget.parse("salaries"))
                                 .readers(List.of("anna"))
@@ -180,7 +180,7 @@ class SyncGuardsTest extends SyncFixture {
                         NOBODY);
         shareWithBen();
 
-        save("anna", "copy.csv", "ben,1");
+        save("anna", "copy.csv", "ben,4100");
 
         awaitProblem("these files equal those of the private anna/salaries");
     }

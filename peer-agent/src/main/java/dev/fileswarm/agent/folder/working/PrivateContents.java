@@ -48,7 +48,7 @@ final class PrivateContents {
     private static final int MAX_COMPARED_FILES = 50_000;
 
     /** Smaller files are equal by chance: the first limit applies to all, the second to a file that is the only evidence. */
-    private static final int MIN_BYTES = 5;
+    private static final int MIN_BYTES = 8;
 
     private static final int MIN_TELLING_BYTES = 16;
 

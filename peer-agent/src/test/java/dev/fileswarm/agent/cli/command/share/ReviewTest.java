@@ -173,6 +173,15 @@ class ReviewTest extends TwoWritersFixture {
     }
 
     @Test
+    void a_word_that_a_private_artifact_has_too_is_no_evidence() throws Exception {
+        shell("mkdir state; echo paused > state/mode; echo paused > annas/mode; echo paused > loose");
+        ok(anna.run("push", folder.resolve("state").toString(), "state" + count, "--readers", "ben"));
+
+        ok(push(anna, annas));
+        ok(anna.run("offer", folder.resolve("loose").toString()));
+    }
+
+    @Test
     void a_model_goes_live_only_when_it_is_whole() throws Exception {
         Files.writeString(annas.resolve("model-00001-of-00003.safetensors"), "x");
         Path cut = Files.writeString(annas.resolve("model-00002-of-00003.safetensors"), "@\0\0\0\0\0\0\0{");
