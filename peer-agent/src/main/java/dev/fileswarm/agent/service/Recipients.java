@@ -56,8 +56,8 @@ public record Recipients(Machines machines) {
     }
 
     /**
-     * Whether a push under this name would be public, although the source has never had the name. A pipe has no record, and neither has
-     * the folder of a job with a fresh home, so both may push to an artifact that exists.
+     * Whether a push under this name would be public, although the source has never had the name. Each pipe is a new source. The folder
+     * of a job with a fresh home has no record, and may push to an artifact that exists.
      */
     public static boolean isNewToPublicName(AgentService agent, PushRequest push)
             throws AgentException, IOException, InterruptedException {
@@ -67,7 +67,7 @@ public record Recipients(Machines machines) {
             if (e.kind() == AgentException.Kind.NOT_FOUND) return true;
             throw e;
         }
-        if (push.has(PushRequest.Flag.MOVE)) return false;
+        if (push.has(PushRequest.Flag.MOVE)) return true;
         ArtifactId artifact =
                 push.target().reference().artifact(new PeerName(agent.status().name()));
         if (hasCopyOf(artifact, agent.trees().foldersAt(push.path()))) return false;

@@ -35,11 +35,9 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
             throws IOException, AgentException, InterruptedException {
         if (!namesReaders(name)
                 || !Recipients.isNewToPublicName(invocation.agent().start(limits), request)) return;
-        String command = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
-        confirm(
-                Recipients.doubtAbout(name),
-                "Share with every machine?",
-                toReaders(command + ShellWord.of(path), name));
+        String verb = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
+        String command = path.equals(PushSource.STANDARD_INPUT) ? "push - NAME" : verb + ShellWord.of(path);
+        confirm(Recipients.doubtAbout(name), "Share with every machine?", toReaders(command, name));
     }
 
     /** For a name that follows a pattern, as when a shell expands {@code --exclude *.log}. */

@@ -42,6 +42,19 @@ class PipedPushTest {
     }
 
     @Test
+    void a_machines_name_is_questioned_for_each_input() throws IOException {
+        homes.registered("dora");
+        succeed(anna.typing("a flyer"), "push", "-", "dora", "--allow", "name");
+
+        var ran = anna.typing("a review").run("push", "-", "dora");
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("looks like a recipient", "push - NAME --readers dora");
+        assertThat(anna.run("versions", "dora").out()).contains("v1").doesNotContain("v2");
+        succeed(anna.typing("a new flyer"), "push", "-", "anna/dora");
+    }
+
+    @Test
     void each_input_is_one_snapshot_and_leaves_nothing_else() throws IOException {
         Files.writeString(Files.createDirectories(piped().resolve("killed")).resolve("killed"), "half");
         for (String input : List.of("one", "two", "two")) succeed(anna.typing(input), "push", "-", "dump", "--strict");
