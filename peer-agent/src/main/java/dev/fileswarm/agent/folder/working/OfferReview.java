@@ -34,7 +34,7 @@ public record OfferReview(PrivateFolders privateFolders) {
             throws Refusal, IOException, InterruptedException {
         LikelySecrets secrets = new LikelySecrets();
         IncompleteFiles incomplete = new IncompleteFiles();
-        List<String> missingShards = new ArrayList<>();
+        Map<Path, List<Path>> filesByFolder = new TreeMap<>();
         Map<ArtifactId, PathSample> byArtifact = new TreeMap<>();
         for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
             Path named = operand.getKey();
@@ -43,8 +43,11 @@ public record OfferReview(PrivateFolders privateFolders) {
             if (!Files.isDirectory(named) && OwnFiles.hold(RealPaths.of(named))) continue;
             secrets.examine(named, operand.getValue());
             if (!request.watch()) operand.getValue().forEach(incomplete::examine); // a watch waits for them
-            if (!request.watch() && Files.isDirectory(named))
-                missingShards.addAll(MissingShards.among(named, operand.getValue()));
+            if (!request.watch())
+                filesByFolder
+                        .computeIfAbsent(
+                                Files.isDirectory(named) ? named : named.resolveSibling(""), _ -> new ArrayList<>())
+                        .addAll(operand.getValue());
             for (ArtifactId artifact : privateFolders.at(RealPaths.of(named)))
                 byArtifact.put(
                         artifact,
@@ -75,6 +78,9 @@ public record OfferReview(PrivateFolders privateFolders) {
         review.addSecrets(
                 "machine", secrets.credentials(), secrets.restricted(), "leave them out, or offer them with --readers");
         review.addIncomplete(incomplete.found());
+        List<String> missingShards = filesByFolder.entrySet().stream()
+                .flatMap(folder -> MissingShards.among(folder.getKey(), folder.getValue()).stream())
+                .toList();
         review.addMissingShards(new PathSample(missingShards.size(), missingShards));
         review.enforce("offered");
         allowances.rememberOffer(review);

@@ -5,7 +5,9 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +63,7 @@ public final class MissingShards {
 
     private final List<String> indexes = new ArrayList<>();
     private final List<String> placeholders = new ArrayList<>();
+    private final Set<Path> foldersOfShards = new HashSet<>();
 
     /** Takes the path of a file or a link. */
     void examine(String path, Path location) {
@@ -80,6 +83,7 @@ public final class MissingShards {
         Series series = new Series(path.substring(0, shard.start()), suffix, Integer.parseInt(shard.group("total")));
         if (number > series.total()) return;
         numbers.computeIfAbsent(series, _ -> new HashMap<>()).put(number, digits);
+        foldersOfShards.add(location.resolveSibling(""));
         if (placeholders.size() < MAX_MISSING && isPlaceholder(location)) placeholders.add(path);
     }
 
@@ -92,22 +96,42 @@ public final class MissingShards {
         }
     }
 
-    /** The shards that some files below a folder lack, by their absolute paths. */
+    /** The shards that belong with some files below a folder, and are not on the disk. Returns absolute paths. */
     public static List<String> among(Path folder, List<Path> files) {
         MissingShards shards = new MissingShards();
         Map<String, Path> byPath = new HashMap<>();
         files.forEach(file -> byPath.put(PathNames.current().treePath(folder, file), file));
         byPath.forEach(shards::examine);
+        shards.addNeighbours(folder);
         PathSample missing = shards.findWith(
-                shards.indexes,
+                files.size() > 1 ? shards.indexes : List.of(),
                 index -> PathNames.current().locate(folder, index),
-                byPath::containsKey,
+                path -> isPlainFile(PathNames.current().locate(folder, path)),
                 parent -> byPath.keySet().stream()
                         .anyMatch(path -> TreePaths.parent(path).equals(parent) && namesWeights(path)));
         return missing.paths().stream().map(path -> folder + "/" + path).toList();
     }
 
+    /** Counts the shards beside the examined ones as present, since files that are shared one by one need not come in one command. */
+    private void addNeighbours(Path root) {
+        MissingShards onDisk = new MissingShards();
+        for (Path folder : foldersOfShards) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.filter(MissingShards::isPlainFile)
+                        .forEach(file -> onDisk.examine(PathNames.current().treePath(root, file), file));
+            } catch (IOException | UncheckedIOException e) {
+                // Then only the examined shards count.
+            }
+        }
+        numbers.forEach((series, present) -> present.putAll(onDisk.numbers.getOrDefault(series, Map.of())));
+    }
+
+    private static boolean isPlainFile(Path path) {
+        return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
+    }
+
     PathSample find(Source source, TreeIndex tree) {
+        if (!source.isFolder()) addNeighbours(source.root().resolveSibling(""));
         return findWith(
                 source.isFolder() ? indexes : List.of(),
                 source::locate,

@@ -279,6 +279,24 @@ class ReviewTest extends TwoWritersFixture {
 
         shell("echo two > gap/gap-00002-of-00003.bin");
         ok(anna.run("offer", gap));
+
+        shell("echo changed > gap/gap-00002-of-00003.bin");
+        ok(anna.run("offer", gap));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--verbose", "--readers=ben"})
+    void shards_that_are_named_one_by_one_are_offered_only_without_a_gap(String option) throws Exception {
+        String stem = folder.resolve("m" + count).toString();
+        String[] offer = {"offer", stem + "-00001-of-00003.bin", stem + "-00003-of-00003.bin", option};
+        Files.writeString(Path.of(offer[1]), "one");
+        Files.writeString(Path.of(offer[2]), "three");
+
+        assertThat(failed(anna.run(offer))).contains("shards are missing", "-00002-of-00003.bin");
+        assertThat(anna.run("shares").out()).doesNotContain("m" + count + "-00001");
+
+        Files.writeString(Path.of(stem + "-00002-of-00003.bin"), "two");
+        ok(anna.run(offer));
     }
 
     @Test
