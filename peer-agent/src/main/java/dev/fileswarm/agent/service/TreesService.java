@@ -50,6 +50,10 @@ public interface TreesService {
     SyncPreview previewSync(SyncRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
+    /** Fails where the review would stop {@link #sync}, and changes nothing. Reads the folder's files. */
+    void reviewSync(SyncRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
     /** Returns the watched and the synced folders, by path. */
     List<WatchStatus> watches() throws AgentException, IOException;
 

@@ -154,6 +154,10 @@ final class SyncStart {
         return settings;
     }
 
+    boolean createsArtifactOfFiles() throws IOException {
+        return version == null && hasFiles();
+    }
+
     private boolean hasFiles() throws IOException {
         return Files.isDirectory(settings.folder()) && !Folders.isVacant(settings.folder());
     }

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.review.Refusal;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -201,6 +202,17 @@ public final class Watches implements AutoCloseable {
     public SyncPreview previewSync(SyncRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return new SyncStart(parts, request, records()).preview(listener);
+    }
+
+    /** The reviews of {@link #sync}, without their effects. */
+    public void reviewSync(SyncRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        SyncStart start = new SyncStart(parts, request, records());
+        start.reviewMembers();
+        start.reviewMerge(listener);
+        if (start.createsArtifactOfFiles())
+            Review.enforce(
+                    "synced", preview(start.firstPush(), _ -> {}, listener).findings());
     }
 
     private List<WatchRecord> records() {

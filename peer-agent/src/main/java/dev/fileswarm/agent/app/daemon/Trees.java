@@ -98,6 +98,12 @@ record Trees(
     }
 
     @Override
+    public void reviewSync(SyncRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        watched.reviewSync(request, listener);
+    }
+
+    @Override
     public List<WatchStatus> watches() {
         return watched.list();
     }

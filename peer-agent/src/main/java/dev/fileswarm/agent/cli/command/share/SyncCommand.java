@@ -117,17 +117,17 @@ public final class SyncCommand extends Command {
         SyncPreview preview = agent.trees().previewSync(request, reporter);
         output().progress("");
         if (preview.isNew() && name == null) refuseNamesake(preview.tag());
+        List<String> allowed = allow.allowed(surroundings(), List.of(folder));
         if (dryRun) {
             output().line("it would " + describe(preview));
+            agent.trees().reviewSync(keepingBoth(request).allowing(allowed), reporter);
+            output().progress("");
             output().result(RecordFields.of(preview));
             return ExitStatus.OK;
         }
         SyncRequest confirmed = preview.isMerge() ? confirmMerge(request, preview) : request;
         WatchStatus status = new Confirmation(invocation())
-                .reviewed(
-                        "Sync anyway?",
-                        allow.allowed(surroundings(), List.of(folder)),
-                        allowed -> agent.trees().sync(confirmed.allowing(allowed), reporter));
+                .reviewed("Sync anyway?", allowed, words -> agent.trees().sync(confirmed.allowing(words), reporter));
         output().progress("");
         announce(agent, request, status);
         if (waits) status = awaitCurrent(agent, status);
@@ -172,6 +172,10 @@ public final class SyncCommand extends Command {
         else if (!confirmation.isInteractive() || !confirmation.ask(merge + ". Go on?"))
             throw new CommandFailure(
                     ErrorCode.FILE_EXISTS, merge, "add --keep-both to do that, or choose an empty folder");
+        return keepingBoth(request);
+    }
+
+    private static SyncRequest keepingBoth(SyncRequest request) {
         return new SyncRequest(
                 request.path(), request.target(), request.writers(), request.readers(), /* keepsBoth= */ true);
     }

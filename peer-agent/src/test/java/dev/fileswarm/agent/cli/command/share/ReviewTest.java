@@ -126,7 +126,15 @@ class ReviewTest extends TwoWritersFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sync", "seed", "link --share --start-gateway", "push --watch", "push --readers ben"})
+    @ValueSource(
+            strings = {
+                "sync",
+                "sync --dry-run",
+                "seed",
+                "link --share --start-gateway",
+                "push --watch",
+                "push --readers ben"
+            })
     void a_key_stops_every_command_before_it_takes_a_name(String command) throws Exception {
         Path fresh = Files.createDirectory(folder.resolve("fresh" + count));
         Files.writeString(fresh.resolve("deploy"), KEY);
@@ -145,6 +153,8 @@ class ReviewTest extends TwoWritersFixture {
         ok(push(anna, annas, "--readers", "ben"));
 
         assertThat(failed(ben.run("sync", own.toString(), artifact, "--keep-both")))
+                .contains("--allow .env");
+        assertThat(failed(ben.run("sync", own.toString(), artifact, "--dry-run")))
                 .contains("--allow .env");
         assertThat(own.toFile().list()).containsExactly(".env");
 
@@ -207,6 +217,8 @@ class ReviewTest extends TwoWritersFixture {
     void members_are_invited_to_a_public_folder_only_once_it_is_private_or_that_is_allowed() throws Exception {
         String[] sync = {"sync", annas.toString(), artifact, "--with", "ben"};
         assertThat(failed(anna.run(sync))).contains("is public", "readers " + artifact + " add ben", "--allow public");
+        assertThat(failed(run(anna, new String[] {"--dry-run"}, sync))).contains("is public", "--allow public");
+        ok(run(anna, new String[] {"--dry-run", "--allow", "public"}, sync));
         assertThat(anna.run("status").toString()).doesNotContain("syncing " + annas);
         ok(run(anna, new String[] {"--allow", "public"}, sync));
         ok(anna.run("withdraw", annas.toString()));
