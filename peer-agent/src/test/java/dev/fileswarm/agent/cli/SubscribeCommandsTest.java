@@ -103,6 +103,31 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void subscribing_again_keeps_the_limits_and_patterns_until_a_reset() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        Path stored = ben.home().resolve("subscriptions.json");
+        String first = "subscribe anna/later --into=srv --attachable --max-size=4KiB --no-hard-links --include=train";
+        AgentHomes.succeed(ben, (first + " --exclude=raw --on-update=reload --keep=3").split(" "));
+
+        var again = ben.run("subscribe", "anna/later:stable", "--into=srv", "--exclude=cache");
+
+        assertThat(again.err()).contains("former --attachable, --max-size, --no-hard-links, patterns; --reset");
+        assertThat(stored)
+                .content()
+                .contains("attachable", "4096", "noHardLinks", "train", "cache", "reload")
+                .doesNotContain("\"raw\"");
+
+        AgentHomes.succeed(ben, "subscribe", "anna/later", "--into=srv", "--reset", "--include=test");
+
+        assertThat(stored)
+                .content()
+                .contains("\"test\"")
+                .containsPattern("keep\\W+3\\b")
+                .doesNotContainPattern("maxBytes\\W+4096")
+                .doesNotContain("attachable", "noHardLinks", "train", "cache", "reload");
+    }
+
+    @Test
     void patterns_come_from_options_or_settings_and_are_listed() throws IOException {
         Files.writeString(folder.resolve("anna/app/big.bin"), "left out");
         AgentHomes.succeed(anna, "push", "app");

@@ -133,6 +133,21 @@ public sealed interface Subscription {
                 : new Live(reference(), folder(), masked, workload(), attachable(), paths());
     }
 
+    /** Takes the size limit, the patterns and the ways of use from another subscription, where this one names none. */
+    default Subscription withDefaultsFrom(Subscription former) {
+        StorageOptions merged = new StorageOptions(
+                storage().keep(),
+                (storage().maxBytes() == null ? former : this).storage().maxBytes(),
+                storage().outsideLinks(),
+                storage().noHardLinks() || former.storage().noHardLinks(),
+                storage().umask());
+        if (archive()) return new Archive(reference(), folder(), merged);
+        PathSelection selected = new PathSelection(
+                (paths().include().isEmpty() ? former : this).paths().include(),
+                (paths().exclude().isEmpty() ? former : this).paths().exclude());
+        return new Live(reference(), folder(), merged, workload(), attachable() || former.attachable(), selected);
+    }
+
     /** What the agent follows while another process attaches to run the hook, the check and the server. */
     default Subscription forAttachedServer() {
         WorkloadOptions onlyTimeout =

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR/current links to the live version, and is switched by one rename. OWNER/* follows all of an owner's artifacts,"
-                    + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure. It keeps the hook, the check and --keep unless you change them.",
+                    + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure. The former options stay unless you change them or add --reset.",
             "",
             "OWNER/NAME:vN pins the folder to one version, outside all rollouts, until you subscribe to a tag again."
                     + " A version that the folder keeps needs no tracker.",
@@ -131,6 +132,9 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
 
     @Option(names = "--no-check", description = "Drop the check that DIR has had so far.")
     boolean noCheck;
+
+    @Option(names = "--reset", description = "Drop all options that DIR has had so far, except --keep.")
+    boolean resets;
 
     @Option(
             names = "--hook-timeout",
@@ -223,7 +227,9 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             if (keep != Subscription.DEFAULT_KEEP)
                 output().note("still keeping " + Count.of(keep, "version") + "; --keep changes that");
         }
-        subscription = withFormerWorkload(subscription, subscriptions.list());
+        Subscription former = resets ? null : formerOf(subscription, subscriptions.list());
+        if (former != null)
+            subscription = withFormerWorkload(withFormerOptions(subscription, former), former.workload());
         Subscription masked = CallerUmask.addTo(subscription, invocation());
         subscriptions.subscribe(masked);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
@@ -249,15 +255,31 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         return ExitStatus.OK;
     }
 
-    /** Keeps the folder's hook and check, without which a version would count as live although nothing has loaded it. */
-    private Subscription withFormerWorkload(Subscription wanted, List<SubscriptionStatus> present) {
-        WorkloadOptions former = present.stream()
+    private static @Nullable Subscription formerOf(Subscription wanted, List<SubscriptionStatus> present) {
+        return present.stream()
                 .filter(status -> status.folder().equals(wanted.folder())
                         || status.subscription().folder().equals(wanted.folder()))
-                .map(status -> status.subscription().workload())
-                .filter(workload -> workload.server() == null)
+                .map(SubscriptionStatus::subscription)
+                .filter(subscription -> subscription.workload().server() == null)
                 .findFirst()
-                .orElse(WorkloadOptions.NONE);
+                .orElse(null);
+    }
+
+    /** Keeps the limits of the folder, and what its users rely on. {@code --outside-links} is a permission, and must be given again. */
+    private Subscription withFormerOptions(Subscription wanted, Subscription former) {
+        Subscription merged = wanted.withDefaultsFrom(former);
+        List<String> kept = new ArrayList<>();
+        if (merged.attachable() && !attachable) kept.add("--attachable");
+        if (merged.storage().maxBytes() != null && maxSize == null) kept.add("--max-size");
+        if (merged.storage().noHardLinks() && !noHardLinks) kept.add("--no-hard-links");
+        if (!merged.paths().equals(wanted.paths())) kept.add("patterns");
+        if (!kept.isEmpty())
+            output().note("still using the former " + String.join(", ", kept) + "; --reset drops the former options");
+        return merged;
+    }
+
+    /** Keeps the folder's hook and check, without which a version would count as live although nothing has loaded it. */
+    private Subscription withFormerWorkload(Subscription wanted, WorkloadOptions former) {
         if (!(wanted instanceof Subscription.Live live) || !former.judgesSwitches()) return wanted;
         boolean keepsHook = onUpdate == null && !noHook && former.onUpdate() != null;
         boolean keepsCheck = serving.check == null && !noCheck && former.check() != null;
