@@ -1725,7 +1725,8 @@ paths:
   /api/v1/artifacts/{owner}/{name}/readers/{reader}:
     delete:
       description: "For the owner and operators. The artifact stays private, also\
-        \ without readers."
+        \ without readers. Fails if the member would still read it, as a writer or\
+        \ through a listed group."
       operationId: removeReader
       parameters:
       - example: ann
@@ -1758,6 +1759,13 @@ paths:
         schema:
           type: string
           pattern: "^(@[a-z0-9][a-z0-9._-]{0,31}|[A-Za-z0-9][A-Za-z0-9._-]{0,31})$"
+      - description: Whether to remove the entry even if the member keeps its access.
+        in: query
+        name: entryOnly
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -1825,6 +1833,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-acceptable`: Not acceptable."
+        "409":
+          content:
+            application/problem+json:
+              examples:
+                still-admitted:
+                  $ref: "#/components/examples/still-admitted"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`still-admitted`: The member would still read the artifact."
         "413":
           content:
             application/problem+json:
@@ -14592,6 +14609,15 @@ components:
         status: 409
         title: The rollout is not paused
         type: urn:fileswarm:problem:rollout-not-paused
+    still-admitted:
+      summary: The member would still read the artifact
+      value:
+        code: still-admitted
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 409
+        title: The member would still read the artifact
+        type: urn:fileswarm:problem:still-admitted
     store-unavailable:
       summary: Store unavailable
       value:

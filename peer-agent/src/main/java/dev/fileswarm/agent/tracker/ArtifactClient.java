@@ -326,8 +326,9 @@ public final class ArtifactClient {
         return changeReaders("PUT", owner, name, "/readers/" + Query.segment(reader), null);
     }
 
+    /** Removes the entry even if the machine keeps its access, since a caller may be about to remove its group, or mean to keep that. */
     public ReaderList removeReader(PeerName owner, ArtifactName name, String reader) throws TrackerException {
-        return changeReaders("DELETE", owner, name, "/readers/" + Query.segment(reader), null);
+        return changeReaders("DELETE", owner, name, "/readers/" + Query.segment(reader) + "?entryOnly=true", null);
     }
 
     public ReaderList confirmReaders(PeerName owner, ArtifactName name) throws TrackerException {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.artifact;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The members that may read one artifact, as the store had it at one moment. */
@@ -27,6 +28,17 @@ public final class Audience {
                 || list.belongsTo(member)
                 || (member.hasKey() && list.readers().stream().anyMatch(reader -> reader.admits(member)))
                 || writers.stream().anyMatch(writer -> writer.admits(member));
+    }
+
+    /** Names the listed groups that admit a member, and the writers if it is one. The owner needs neither. */
+    List<String> otherAccessOf(PeerInfo member) {
+        if (list == null || list.belongsTo(member) || !member.hasKey()) return List.of();
+        Stream<String> groups = list.readers().stream()
+                .filter(reader -> reader.isGroup() && reader.admits(member))
+                .map(Reader::name);
+        boolean isWriter = writers.stream().anyMatch(writer -> writer.admits(member));
+        return Stream.concat(groups, isWriter ? Stream.of("the list of writers") : Stream.empty())
+                .toList();
     }
 
     boolean admitsWriterKey(String key) {

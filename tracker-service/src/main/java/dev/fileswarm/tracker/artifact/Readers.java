@@ -75,8 +75,18 @@ class Readers {
         return edit(owner, id, listed -> Stream.concat(without(listed, name), Stream.of(added)));
     }
 
-    ReadersDocument remove(PeerInfo owner, ArtifactId id, String name) {
-        if (!access.audienceOf(id).isPrivate()) throw NotFound.readers(id);
+    /** Unless only the entry is meant, refuses a removal that would leave the member its access. */
+    ReadersDocument remove(PeerInfo owner, ArtifactId id, String name, boolean entryOnly) {
+        Audience audience = access.audienceOf(id);
+        if (!audience.isPrivate()) throw NotFound.readers(id);
+        Optional<PeerInfo> member =
+                entryOnly || name.startsWith("@") ? Optional.empty() : peers.find(new PeerName(name));
+        List<String> others = member.map(audience::otherAccessOf).orElse(List.of());
+        if (!others.isEmpty())
+            throw new ProblemException(
+                    ErrorCode.STILL_ADMITTED,
+                    "'" + name + "' would still read " + id + " through " + String.join(" and ", others)
+                            + ". End that access first, or add entryOnly=true to remove only the entry.");
         return edit(owner, id, listed -> without(listed, name));
     }
 

@@ -27,6 +27,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "artifacts", description = ArtifactController.DESCRIPTION)
@@ -129,13 +130,15 @@ class ReadersController {
     @Operation(
             operationId = "removeReader",
             summary = "Remove a reader",
-            description = "For the owner and operators. The artifact stays private, also without readers.")
+            description = "For the owner and operators. The artifact stays private, also without readers."
+                    + " Fails if the member would still read it, as a writer or through a listed group.")
     @Fails({
         ErrorCode.VALIDATION_FAILED,
         ErrorCode.NOT_ALLOWED,
         ErrorCode.NO_KEY,
         ErrorCode.UNKNOWN_PEER,
-        ErrorCode.READERS_NOT_FOUND
+        ErrorCode.READERS_NOT_FOUND,
+        ErrorCode.STILL_ADMITTED
     })
     @DeleteMapping("/readers/{reader}")
     ReadersView remove(
@@ -143,9 +146,12 @@ class ReadersController {
             @PathVariable String name,
             @Parameter(example = "@gpu") @PathVariable @Pattern(regexp = Reader.FORM, message = Reader.RULE)
                     String reader,
+            @Parameter(description = "Whether to remove the entry even if the member keeps its access.")
+                    @RequestParam(defaultValue = "false")
+                    boolean entryOnly,
             Caller caller) {
         ArtifactId id = ArtifactIds.of(owner, name);
-        return ReadersView.of(id, readers.remove(ownerForChange(caller, id), id, reader), peers);
+        return ReadersView.of(id, readers.remove(ownerForChange(caller, id), id, reader, entryOnly), peers);
     }
 
     @Operation(

@@ -59,6 +59,7 @@ public enum ErrorCode {
     VERSION_TAGGED(HttpStatus.CONFLICT, "A tag points to the version"),
     VERSION_CONFLICT(HttpStatus.CONFLICT, "Version number or tag counter already used"),
     ROLLOUT_NOT_PAUSED(HttpStatus.CONFLICT, "The rollout is not paused"),
+    STILL_ADMITTED(HttpStatus.CONFLICT, "The member would still read the artifact"),
     TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "Request too large"),
     UNSUPPORTED_MEDIA_TYPE(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "Unsupported media type"),
     WRONG_HOST(HttpStatus.MISDIRECTED_REQUEST, "Host name not allowed"),

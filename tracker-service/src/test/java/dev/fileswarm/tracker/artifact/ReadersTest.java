@@ -116,6 +116,27 @@ class ReadersTest {
     }
 
     @Test
+    void a_removal_that_would_end_no_access_is_refused_unless_only_the_entry_is_meant() {
+        String group = "@" + ben.name();
+        String entry = model + "/readers/" + ben.name();
+        operator()
+                .send("PUT", "/api/v1/members/" + ben.name() + "/groups/" + ben.name(), null)
+                .is(204);
+        setReaders(ben.name(), group);
+
+        ann.api().delete(entry).isProblem(409, "still-admitted");
+        assertThat(ann.api().get(model + "/readers").at("/readers/1/name")).isEqualTo(ben.name());
+
+        ann.api().delete(entry + "?entryOnly=true").is(200);
+        assertThat(ann.api().get(model + "/readers").at("/readers/1/name")).isNull();
+        ann.api().delete(entry).isProblem(409, "still-admitted");
+
+        setReaders(ben.name());
+        setWriters(1, ben);
+        ann.api().delete(entry).isProblem(409, "still-admitted");
+    }
+
+    @Test
     void the_next_holder_of_a_readers_name_must_be_added_again() {
         setReaders(ben.name());
         ben.api().delete("/api/v1/peers/" + ben.name()).is(204);
