@@ -68,6 +68,7 @@ public final class Shares implements AutoCloseable {
     private final WorkBudget work;
     private final AgentLog people;
     private final List<Map.Entry<Path, SharedFolder>> watched = new CopyOnWriteArrayList<>();
+    private final List<Seed> seeds = new CopyOnWriteArrayList<>();
 
     public Shares(SharedFiles sharedFiles, OfferSync offers, Standing standing, WorkBudget work, AgentLog people) {
         this.sharedFiles = sharedFiles;
@@ -296,21 +297,33 @@ public final class Shares implements AutoCloseable {
         return watched.stream().map(Map.Entry::getKey).toList();
     }
 
+    /** The folders of a running {@code seed}, and the offers that were there before it. */
+    public record Seed(List<Path> folders, Set<Path> formerOffers) {}
+
+    /** Call it before the seed offers anything. */
+    public synchronized Seed beginSeed(List<Path> folders) {
+        seeds.add(new Seed(folders, unwatchedOffers()));
+        return seeds.getLast();
+    }
+
+    /** Withdraws what a seed has offered, except what a watch still covers. Does nothing if {@link #close} has done that. */
+    public synchronized void endSeed(Seed seed, boolean isStopping) {
+        if (!seeds.remove(seed)) return;
+        List<Path> files = unwatchedOffers().stream()
+                .filter(file -> seed.folders().stream().anyMatch(file::startsWith)
+                        && !seed.formerOffers().contains(file))
+                .toList();
+        if (!files.isEmpty()) sharedFiles.withdrawKeepingHashes(files, /* tells= */ !isStopping);
+    }
+
     /** The offered files that lie in no watched folder. */
-    public Set<Path> unwatchedOffers() {
+    private Set<Path> unwatchedOffers() {
         List<Path> folders = watchedFolders();
         return sharedFiles.listWithAway().stream()
                 .filter(SharedEntry::isOffered)
                 .map(SharedEntry::path)
                 .filter(file -> folders.stream().noneMatch(file::startsWith))
                 .collect(Collectors.toSet());
-    }
-
-    /** Withdraws the other offers in a folder, except those that a watch still covers. */
-    public void withdrawAllBut(Set<Path> kept, Path folder) {
-        for (Path file : unwatchedOffers()) {
-            if (file.startsWith(folder) && !kept.contains(file)) sharedFiles.withdraw(file, Reason.WITHDRAWN);
-        }
     }
 
     /** Ends the last watch of a folder. Its files stay offered. */
@@ -324,6 +337,8 @@ public final class Shares implements AutoCloseable {
     @Override
     public synchronized void close() {
         watched.forEach(this::end);
+        // The thread of a seed beside this agent may get there only after the catalogue is closed.
+        seeds.forEach(seed -> endSeed(seed, /* isStopping= */ true));
     }
 
     private void end(Map.Entry<Path, SharedFolder> watch) {

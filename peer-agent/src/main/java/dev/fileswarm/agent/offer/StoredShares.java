@@ -30,7 +30,9 @@ public final class StoredShares {
     private static List<SharedEntry> entries(Path storeFolder) throws StoreException {
         if (!Files.exists(storeFolder)) return List.of();
         try (Catalogue catalogue = Catalogue.open(storeFolder)) {
-            return catalogue.shared();
+            return catalogue.shared().stream()
+                    .filter(entry -> !entry.isUnshared())
+                    .toList();
         }
     }
 }

@@ -27,7 +27,7 @@ public interface AgentService {
     OfferReport offer(OfferRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
-    /** Offers the files of a request that watches its folder, and those that come to it, until the caller is interrupted or the agent stops. */
+    /** Offers the files of a request that watches its folder, and those that come to it, until the caller is interrupted or the agent stops. Then it withdraws them. */
     void seed(OfferRequest request, SeedListener listener) throws AgentException, IOException, InterruptedException;
 
     /** Ends offers, and the guests' links to them; files are named as they are offered, by path, or by content id. */

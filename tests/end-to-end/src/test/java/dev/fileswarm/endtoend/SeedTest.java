@@ -37,6 +37,7 @@ class SeedTest {
                 assertThat(ben.run("list").expect(0).out()).contains("second.txt");
             }
             assertThat(ben.run("list").expect(0).out()).doesNotContain("second.txt");
+            assertThat(network.home("seed").run("shares").expect(0).out()).doesNotContain("second.txt");
         }
     }
 }

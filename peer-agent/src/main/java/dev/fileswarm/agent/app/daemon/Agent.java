@@ -344,12 +344,6 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public void seed(OfferRequest request, SeedListener told) throws AgentException, IOException, InterruptedException {
-        offering().seedUntilInterrupted(request, stopRequested, told);
-    }
-
-    /** Like {@link #seed}, for the command that runs this agent. The offers end with the agent, whose next start need not hash them again. */
-    public void seedUntilStopped(OfferRequest request, SeedListener told)
-            throws AgentException, IOException, InterruptedException {
         offering().seed(request, stopRequested, told);
     }
 

@@ -10,7 +10,6 @@ import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,20 +23,19 @@ record Offering(Shares shares, OfferReview review, DuplicateIdentity duplicate) 
         return report;
     }
 
-    /** Like {@link #seed}, in an agent that outlives the caller. An interrupt also withdraws the files that the seed has offered. */
-    void seedUntilInterrupted(OfferRequest request, CountDownLatch stop, SeedListener listener)
+    /** Watches the folder until the agent stops or the caller is interrupted, and then withdraws the files that it has offered. */
+    void seed(OfferRequest request, CountDownLatch stop, SeedListener listener)
             throws AgentException, IOException, InterruptedException {
-        Set<Path> before = shares.unwatchedOffers();
+        Shares.Seed seed =
+                shares.beginSeed(request.paths().stream().map(Path::of).toList());
         try {
-            seed(request, stop, listener);
+            watch(request, stop, listener);
         } finally {
-            // An agent that stops keeps its offers for its next start.
-            if (stop.getCount() > 0) request.paths().forEach(folder -> shares.withdrawAllBut(before, Path.of(folder)));
+            shares.endSeed(seed, /* isStopping= */ stop.getCount() == 0);
         }
     }
 
-    /** Watches the folder until the agent stops or the caller is interrupted. */
-    void seed(OfferRequest request, CountDownLatch stop, SeedListener listener)
+    private void watch(OfferRequest request, CountDownLatch stop, SeedListener listener)
             throws AgentException, IOException, InterruptedException {
         OfferReport report = offer(request, listener::on);
         try {

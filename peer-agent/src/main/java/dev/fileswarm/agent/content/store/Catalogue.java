@@ -73,6 +73,16 @@ public final class Catalogue implements AutoCloseable {
         });
     }
 
+    /** Replaces the entries of shared files in one write. Each must keep its content. */
+    public void updateAll(List<SharedEntry> entries) {
+        change(
+                /* toDisk= */ true, open -> {
+                    entries.forEach(entry ->
+                            open.share(entry, open.manifest(entry.content()).orElseThrow()));
+                    return null;
+                });
+    }
+
     public Optional<SharedEntry> shared(Path path) {
         return call(open -> open.shared(path));
     }

@@ -46,7 +46,7 @@ final class AwayFiles {
      * Looks for all of them.
      *
      * @param back takes each that is there again, perhaps with another time of change: then it is read before it is served
-     * @param lost takes each that has been away for too long
+     * @param lost takes each that has been away for too long, and each unshared one that is gone
      */
     void look(Consumer<SharedEntry> back, Consumer<SharedEntry> lost) {
         long lostMillis = System.currentTimeMillis() - FileCheck.KEEP_MISSING.toMillis();
@@ -54,8 +54,9 @@ final class AwayFiles {
             paths.remove(path); // before it is read: it may go away again at this moment
             catalogue.shared(path).filter(SharedEntry::isAway).ifPresent(entry -> {
                 paths.add(path);
-                if (isThere(entry)) back.accept(entry);
-                else if (entry.awaySinceMillis() < lostMillis) lost.accept(entry);
+                boolean isThere = isThere(entry);
+                if (isThere && !entry.isUnshared()) back.accept(entry);
+                else if (!isThere && entry.awaySinceMillis() < lostMillis) lost.accept(entry);
             });
         }
     }

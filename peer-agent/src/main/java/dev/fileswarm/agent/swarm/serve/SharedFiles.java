@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -249,6 +250,30 @@ public final class SharedFiles implements AutoCloseable {
         return withdrawn;
     }
 
+    /**
+     * Stops sharing files with one write to the catalogue. It keeps their hashes, so that sharing them again need not read them.
+     *
+     * @param tells whether the listener hears of it; an agent that is stopping leaves the tracker's lists to its next sign-in
+     */
+    public void withdrawKeepingHashes(Collection<Path> paths, boolean tells) {
+        List<SharedEntry> entries;
+        synchronized (changeLock) {
+            entries = paths.stream()
+                    .flatMap(path -> catalogue.shared(path).stream())
+                    .toList();
+            catalogue.updateAll(entries.stream().map(SharedEntry::unshared).toList());
+            for (SharedEntry entry : entries) {
+                away.known(entry);
+                SharedFile file = byPath.remove(entry.path());
+                if (file != null) library.remove(file.hold());
+            }
+        }
+        for (SharedEntry entry : entries) {
+            dropOpen(entry.path());
+            if (tells) tellWithdrawn(entry, Reason.WITHDRAWN);
+        }
+    }
+
     private void dropOpen(Path path) {
         try {
             openFiles.drop(path);
@@ -342,7 +367,7 @@ public final class SharedFiles implements AutoCloseable {
 
     /** What is shared, and what will be when its disk is back. */
     public List<SharedEntry> listWithAway() {
-        return catalogue.shared();
+        return catalogue.shared().stream().filter(entry -> !entry.isUnshared()).toList();
     }
 
     /** What people withdrew in this run and nobody shared since, as it was shared. */

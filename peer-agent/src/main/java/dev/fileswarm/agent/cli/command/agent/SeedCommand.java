@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -83,7 +84,7 @@ public final class SeedCommand extends AgentCommand {
                     Advice.of("omit --name and --bind, or first run: ").command("stop"));
         }
         try {
-            seed(agent().start()::seed);
+            seed(agent().start());
         } catch (AgentEndedException e) {
             if (!isSeeding) throw e;
         }
@@ -94,14 +95,10 @@ public final class SeedCommand extends AgentCommand {
 
     @Override
     protected void started(Agent agent) throws AgentException, IOException, InterruptedException {
-        seed(agent::seedUntilStopped);
+        seed(agent);
     }
 
-    private interface Seeding {
-        void run(OfferRequest request, SeedListener listener) throws AgentException, IOException, InterruptedException;
-    }
-
-    private void seed(Seeding seeding) throws AgentException, IOException, InterruptedException {
+    private void seed(AgentService agent) throws AgentException, IOException, InterruptedException {
 
         AgentReporter reporter = new AgentReporter(output());
         SeedListener listener = new SeedListener() {
@@ -121,7 +118,7 @@ public final class SeedCommand extends AgentCommand {
                 new OfferRequest(List.of(seeded.toString()), null, null, /* sha1= */ false, /* watch= */ true);
         new Confirmation(invocation())
                 .reviewed("Offer anyway?", allow.allowed(surroundings(), List.of(seeded)), allowed -> {
-                    seeding.run(request.allowing(allowed), listener);
+                    agent.seed(request.allowing(allowed), listener);
                     return allowed;
                 });
     }

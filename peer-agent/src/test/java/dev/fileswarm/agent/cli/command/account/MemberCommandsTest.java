@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -115,6 +116,35 @@ class MemberCommandsTest {
             assertThat(tracker.peer("alice").online).isFalse();
         } finally {
             agent.interrupt();
+            agent.join();
+        }
+    }
+
+    @Test
+    void the_offers_of_a_seed_end_with_its_agent_and_their_hashes_stay() throws Exception {
+        Path shared = Files.createDirectory(folder.resolve("shared"));
+        Path file =
+                Files.setLastModifiedTime(Files.writeString(shared.resolve("a.txt"), "first"), FileTime.fromMillis(0));
+        String[] seed = {"seed", shared.toString(), "--bind", "127.0.0.1"};
+        String offered = sharesOfAgent("1 file shared", seed);
+        assertThat(offered).contains("a.txt");
+
+        assertThat(fileswarm.run("shares").out()).doesNotContain("a.txt");
+        assertThat(sharesOfAgent("connected", "peer", "--bind", "127.0.0.1")).doesNotContain("a.txt");
+
+        // Only reading the file could show this change.
+        Files.setLastModifiedTime(Files.writeString(file, "other"), FileTime.fromMillis(0));
+        assertThat(sharesOfAgent("1 file shared", seed)).isEqualTo(offered);
+    }
+
+    /** Runs a command that is the agent until its status has a text, and returns what it shared then. */
+    private String sharesOfAgent(String status, String... command) throws Exception {
+        Thread agent = Thread.ofPlatform().start(() -> fileswarm.run(command));
+        try {
+            await(() -> fileswarm.run("status").out(), status);
+            return fileswarm.run("shares", "--json").out();
+        } finally {
+            fileswarm.run("stop");
             agent.join();
         }
     }

@@ -130,6 +130,7 @@ class FolderViewsTest {
         homes.stop(anna);
         assertThat(seed.get().status()).as(seed.get().err()).isZero();
         assertThat(seed.get().out()).contains("seeding " + shared.toRealPath(), "no longer watched");
+        assertThat(anna.run("shares").out()).doesNotContain("first", "second");
     }
 
     @Test
