@@ -33,7 +33,7 @@ public enum Ability {
     /** Controls the page cache, and syncs a whole file system in one call. */
     WRITEBACK_CONTROL,
 
-    /** Reads and writes POSIX access control lists. */
+    /** Reads and writes the access control lists that Linux and macOS keep beside a mode. */
     ACCESS_LISTS,
 
     /** Learns of every change in a folder from the kernel. */

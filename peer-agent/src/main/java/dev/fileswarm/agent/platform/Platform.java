@@ -13,7 +13,10 @@ public enum Platform {
     /** Uses {@code /proc} and the C library. */
     LINUX,
 
-    /** Uses only the JDK, {@code sh}, {@code lsof} and {@code flock(2)}. It serves macOS, and every system that has no platform of its own. */
+    /**
+     * Uses only the JDK, {@code sh}, {@code lsof} and {@code flock(2)}. It serves every system that has no platform of its own, and
+     * macOS, where it also exchanges files and copies their access control lists.
+     */
     POSIX,
     /** Uses the JDK, and kernel32 and advapi32 where that lacks something. */
     WINDOWS;
@@ -41,7 +44,7 @@ public enum Platform {
     public boolean has(Ability ability) {
         return switch (this) {
             case LINUX -> true;
-            case POSIX -> Ability.OF_POSIX.contains(ability);
+            case POSIX -> Ability.OF_POSIX.contains(ability) || (ability == Ability.ACCESS_LISTS && isMac());
             case WINDOWS -> false;
         };
     }

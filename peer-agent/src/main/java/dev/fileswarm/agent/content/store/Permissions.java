@@ -52,9 +52,12 @@ public final class Permissions {
         FILES.copyOwner(replaced, heir);
     }
 
-    /** Returns the mode that suits the group which the heir then has. */
+    /** Passes on the group and the access control list. Returns the mode that suits what the heir then has. */
     private static int inheritGroup(Path heir, Path replaced, int mode) throws IOException {
-        return FILES.copyGroup(replaced, heir) ? mode : forAnotherGroup(mode);
+        boolean hasGroup = FILES.copyGroup(replaced, heir);
+        // With a list, the group's bits are a limit for all its entries, and may exceed what the group itself had.
+        boolean hasList = FILES.copyAccessList(replaced, heir);
+        return hasGroup && hasList ? mode : forAnotherGroup(mode);
     }
 
     /** Takes away the permissions beyond a limit. */

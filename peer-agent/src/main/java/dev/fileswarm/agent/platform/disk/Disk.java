@@ -19,7 +19,7 @@ public interface Disk {
     static Disk of(Platform platform) {
         return switch (platform) {
             case LINUX -> LinuxDisk.INSTANCE;
-            case POSIX -> PosixDisk.INSTANCE;
+            case POSIX -> Platform.isMac() ? MacDisk.INSTANCE : PosixDisk.INSTANCE;
             case WINDOWS -> WindowsDisk.INSTANCE;
         };
     }

@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * Sets the nine access bits on Linux as {@code setfacl} does, which leaves a folder's inherited setgid bit alone. A
+ * Reads and writes the ACL of a path on Linux. It also sets the nine access bits as {@code setfacl} does, which leaves a folder's inherited setgid bit alone. A
  * {@code chmod} must either clear that bit or name it, and systemd's {@code RestrictSUIDSGID} denies naming it.
  */
 final class AccessAcl {
@@ -54,12 +54,15 @@ final class AccessAcl {
                     .putShort((short) ((mode >> (6 - 3 * i)) & 7))
                     .putInt(UNDEFINED_ID);
         }
+        return read(path).length <= BYTES && write(path, acl.array());
+    }
+
+    /** Takes what {@link #read} returns, so no bytes remove the ACL. Returns false if the change is refused. */
+    static boolean write(Path path, byte[] acl) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment file = arena.allocateFrom(path.toString());
             MemorySegment name = arena.allocateFrom(ATTRIBUTE);
-            return (long) GET.invokeExact(file, name, MemorySegment.NULL, 0L) <= BYTES
-                    && (int) SET.invokeExact(file, name, arena.allocateFrom(JAVA_BYTE, acl.array()), (long) BYTES, 0)
-                            == 0;
+            return (int) SET.invokeExact(file, name, arena.allocateFrom(JAVA_BYTE, acl), (long) acl.length, 0) == 0;
         } catch (Throwable e) {
             throw new IllegalStateException("setxattr(2) could not be called", e);
         }

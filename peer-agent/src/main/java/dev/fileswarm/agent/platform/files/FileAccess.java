@@ -18,7 +18,7 @@ public interface FileAccess {
     static FileAccess of(Platform platform) {
         return switch (platform) {
             case LINUX -> LinuxFileAccess.INSTANCE;
-            case POSIX -> PosixFileAccess.INSTANCE;
+            case POSIX -> Platform.isMac() ? MacFileAccess.INSTANCE : PosixFileAccess.INSTANCE;
             case WINDOWS -> WindowsFileAccess.INSTANCE;
         };
     }
@@ -105,6 +105,14 @@ public interface FileAccess {
 
     /** Gives a path the group of another, if allowed, and returns whether it has that group now. Follows no link at the end of a path. */
     boolean copyGroup(Path from, Path to) throws IOException;
+
+    /**
+     * Gives a file the access control list of the one that it will replace, or none if that has none. Returns false if that is refused.
+     * Set the permissions afterwards, since a list may change them.
+     */
+    default boolean copyAccessList(Path from, Path to) throws IOException {
+        return true;
+    }
 
     /** Gives a path the owner of another, if allowed, which usually takes root. Follows no link at the end of a path. */
     void copyOwner(Path from, Path to) throws IOException;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.platform.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.OptionalInt;
 
@@ -17,6 +18,12 @@ final class LinuxFileAccess extends PosixFileAccess {
     void changePermissions(Path path, int otherBits, int permissions) throws IOException {
         if ((otherBits & SETGID) != 0 && AccessAcl.set(path, permissions)) return;
         super.changePermissions(path, otherBits, permissions);
+    }
+
+    @Override
+    public boolean copyAccessList(Path from, Path to) {
+        byte[] list = AccessAcl.read(from);
+        return Arrays.equals(list, AccessAcl.read(to)) || AccessAcl.write(to, list);
     }
 
     @Override

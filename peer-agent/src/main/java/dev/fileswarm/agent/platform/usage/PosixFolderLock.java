@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A folder that is open for {@code flock(2)}, which needs only read access. Java's own locks neither see that lock nor work on folders, so
- * the POSIX platform also makes this one call to the C library.
+ * the POSIX platform also makes this call to the C library.
  */
 final class PosixFolderLock implements FolderLock {
     private static final int LOCK_SH = 1;

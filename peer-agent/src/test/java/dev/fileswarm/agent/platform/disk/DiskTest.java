@@ -69,7 +69,7 @@ class DiskTest {
         assertThat(disk.tryExchange(one, folder.resolve("missing"))).isFalse();
         boolean isExchanged = disk.tryExchange(one, other);
 
-        assertThat(isExchanged).isEqualTo(platform == Platform.LINUX);
+        assertThat(isExchanged).isEqualTo(platform == Platform.LINUX || Platform.isMac());
         assertThat(one.resolve(isExchanged ? "2" : "1")).exists();
         assertThat(other.resolve(isExchanged ? "1" : "2")).exists();
     }
