@@ -22,6 +22,8 @@ import unittest
 import urllib.request
 import zipfile
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import suppress
 from pathlib import Path
 from typing import ClassVar
 
@@ -275,6 +277,67 @@ class WindowsTest(unittest.TestCase):
         self.ben.run("withdraw", there)
         self.anna.run("withdraw", here)
 
+    def test_read_only_files_and_folders_are_updated(self) -> None:
+        here = write(self.linux / "forms", {"a.txt": "1", "old/b.txt": "1"})
+        there = WORK / "forms"
+        self.anna.run("push", here)
+        self.ben.run("get", "ann/forms", "-o", there)
+        for path in ("a.txt", "old/b.txt", "old"):
+            (there / path).chmod(0o555)
+        shutil.rmtree(here / "old")
+        self.anna.run("push", write(here, {"a.txt": "2"}))
+        self.ben.run("get", "ann/forms", "-o", there)
+        self.assertEqual(["a.txt"], os.listdir(there))
+        self.assertEqual("2", (there / "a.txt").read_text())
+        self.assertEqual(0, (there / "a.txt").stat().st_mode & 0o222)
+
+        self.anna.run("offer", write(self.linux, {"form.txt": "3"}) / "form.txt")
+        self.ben.run("get", "form.txt", "-o", there / "a.txt", "--force")
+        self.assertEqual("3", (there / "a.txt").read_text())
+        self.assertEqual(0, (there / "a.txt").stat().st_mode & 0o222)
+
+    def test_a_running_program_stops_an_update_before_any_change(self) -> None:
+        here = write(self.linux / "tools", {"a.txt": "1"})
+        there = WORK / "tools"
+        shutil.copy(DRIVE / "windows/system32/cmd.exe", here / "tool.exe")
+        self.anna.run("push", here)
+        self.ben.run("get", "ann/tools", "-o", there)
+        self.anna.run("push", write(here, {"a.txt": "2", "tool.exe": "newer"}))
+        tool = [*WINE, on_windows(there / "tool.exe")]
+        with subprocess.Popen(tool, cwd=WORK, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+            assert process.stdout
+            self.assertTrue(process.stdout.readline())
+            self.assertRegex(self.ben.run("get", "ann/tools", "-o", there, status=1), r"running.*tool\.exe")
+            self.assertEqual("1", (there / "a.txt").read_text())
+            process.communicate(b"exit\r\n")
+        self.ben.run("get", "ann/tools", "-o", there)
+        self.assertEqual("newer", (there / "tool.exe").read_text())
+
+    def test_staged_and_uploaded_files_are_private_until_they_get_their_folders_list(self) -> None:
+        here = write(self.linux / "staff", {"a.txt": "1"})
+        there = WORK / "staff"
+        self.anna.run("push", here)
+        self.ben.run("get", "ann/staff", "-o", there)
+        (here / "new.bin").write_bytes(os.urandom(12 << 20))
+        self.anna.run("push", write(here, {"a.txt": "2"}))
+        modes = set()
+        with ThreadPoolExecutor() as threads:
+            update = threads.submit(self.ben.run, "get", "ann/staff", "-o", there)
+            while not wait([update], timeout=0.01).done:
+                with suppress(FileNotFoundError):
+                    modes |= {path.parent.stat().st_mode & 0o007 for path in WORK.glob(".staff.*.tree.part/content")}
+            update.result()
+        self.assertEqual({0}, modes)
+
+        incoming = WORK / "incoming"
+        incoming.mkdir()
+        self.ben.run("gateway", "--port", "0")
+        link = re.search(r"http://\S+", self.ben.run("link", "--upload", incoming, "--quiet"))
+        assert link
+        urllib.request.urlopen(urllib.request.Request(link[0] + "scan.txt", b"scan", method="PUT")).close()
+        for file in (there / "a.txt", there / "new.bin", incoming / "scan.txt"):
+            self.assertTrue(file.stat().st_mode & 0o004, file)
+
     @staticmethod
     def java_home() -> str:
         return execute([str(CHECKOUT / "fileswarm"), "jdk"]).strip()
@@ -376,6 +439,11 @@ class WindowsTest(unittest.TestCase):
         self.assertIn("active and starts at login", dora.run("service", "install"))
         key = [*WINE, "reg", "query", r"HKCU\Software\Microsoft\Windows\CurrentVersion\Run"]
         (script,) = re.findall(r'"(C:.*\.cmd)"', execute(key))
+        (name,) = re.findall(r"fileswarm-agent\S*(?= +REG_SZ)", execute(key))
+        approvals = r"HKCU\Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run"
+        execute([*WINE, "reg", "add", approvals, "/v", name, "/t", "REG_BINARY", "/d", "03" + "00" * 11, "/f"])
+        self.assertIn("does not start at login", dora.run("service", "status"))
+        self.assertIn("active and starts at login", dora.run("service", "install"))
         dora.run("stop")
         dora.run("service", "status", status=1)
         in_console([*WINE, "cmd", "/c", script])

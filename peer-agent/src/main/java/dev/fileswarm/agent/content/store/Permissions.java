@@ -26,6 +26,7 @@ public final class Permissions {
     public static boolean matchReplaced(Path partial, Path target) throws IOException {
         if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return false;
         FILES.setPermissions(partial, FILES.permissionsOf(target) | OWNER_READ_WRITE);
+        FILES.keepPrivate(partial);
         return true;
     }
 

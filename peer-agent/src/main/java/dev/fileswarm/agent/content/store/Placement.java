@@ -18,7 +18,9 @@ public final class Placement {
     public static void replacing(Path from, Path to) throws IOException {
         if (Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) throw exists(to);
         try {
-            Disk.current().retryWhileOpen(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+            Disk disk = Disk.current();
+            disk.retryWhileOpen(
+                    () -> disk.evenIfReadOnly(to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE)));
         } catch (AtomicMoveNotSupportedException e) {
             copyAndRename(from, to);
         }

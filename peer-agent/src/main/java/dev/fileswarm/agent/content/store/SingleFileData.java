@@ -1,7 +1,11 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.disk.Disk;
+import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +47,10 @@ record SingleFileData(Path path, SteadyFile file, Writeback writeback) implement
     @Override
     public void finish(Path target, boolean replace) throws IOException {
         writeback.await();
+        Disk.current().makeDense(path);
+        // It may have been kept private for a file that has been deleted since.
+        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))
+            FileAccess.current().inheritFromFolder(path);
         file.force(true);
         file.rename(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -61,9 +62,9 @@ public final class Bytecode {
         try {
             caches.toFile().setWritable(true);
             for (Path file : list(caches)) {
-                if (isCacheFile(file)) Files.deleteIfExists(file);
+                if (isCacheFile(file)) Disk.current().delete(file);
             }
-            Files.delete(caches);
+            Disk.current().delete(caches);
         } catch (FileSystemException e) {
             // The folder has other files or belongs to another account, so it stays like anything that was added.
         }

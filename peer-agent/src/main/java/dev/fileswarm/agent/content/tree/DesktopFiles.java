@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -36,7 +37,7 @@ public final class DesktopFiles {
                 if (!isOne(child)) return;
                 found.add(child);
             }
-            for (Path file : found) Files.deleteIfExists(file);
+            for (Path file : found) Disk.current().delete(file);
         } catch (FileSystemException e) {
             // The folder belongs to another account, so it stays like one with other files.
         }

@@ -124,7 +124,7 @@ public final class FileTarget implements JobTarget {
                     target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
         if (request.destination().force() && isInUse(target))
             throw ErrorCode.FILE_EXISTS.exception(
-                    "a program has " + target + " open for writing, or it has a \"-wal\" file",
+                    "a program has " + target + " " + FilesInUse.USE + ", or it has a \"-wal\" file",
                     Advice.toRepeat("close it in that program, and repeat the command"));
         if (request.destination().force() || request instanceof FetchRequest.Chunks) return;
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS) || request.left().hasItsName()) return;

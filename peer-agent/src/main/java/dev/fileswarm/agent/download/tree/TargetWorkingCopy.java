@@ -16,6 +16,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
+import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.folder.served.HeldTrees;
@@ -154,8 +155,8 @@ final class TargetWorkingCopy implements Closeable {
         throw DiskProblems.of(new StoreException(
                 StoreException.Kind.EXISTS,
                 request.target(),
-                "the update would overwrite or remove files in " + request.target()
-                        + " that a program has open for writing, or that have a \"-wal\" file: " + inUse.names(),
+                "the update would overwrite or remove files in " + request.target() + " that a program has "
+                        + FilesInUse.USE + ", or that have a \"-wal\" file: " + inUse.names(),
                 Advice.toRepeat("close them in that program, and repeat the command")));
     }
 

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.folder.working.FolderScans;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.usage.FileUsage;
@@ -297,7 +298,7 @@ final class ExtraFiles {
                         && (usage.isOpenForWriting(path) != Answer.NO || usage.isMappedForWriting(path) != Answer.NO)))
             return false;
         try {
-            Files.deleteIfExists(path);
+            Disk.current().delete(path);
             return true;
         } catch (AccessDeniedException e) {
             return false;
@@ -306,7 +307,8 @@ final class ExtraFiles {
 
     private static void deleteIfEmpty(Path folder) throws IOException {
         try {
-            if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) Files.deleteIfExists(folder);
+            if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
+                Disk.current().delete(folder);
         } catch (FileSystemException e) {
             // It holds ignored files or files that stay, or is a mount point.
         }

@@ -60,13 +60,21 @@ public interface Disk {
         change.run();
     }
 
-    /** Deletes a file or an empty folder, if it exists. It also deletes a read-only file, and retries a briefly open one. */
+    /** Runs a rename over a file, or its deletion, even if the file is read-only. If that fails, the file stays as it was. */
+    default void evenIfReadOnly(Path path, Change change) throws IOException {
+        change.run();
+    }
+
+    /** Deletes a file or an empty folder, if it exists. It also deletes a read-only one, and retries a briefly open one. */
     default void delete(Path path) throws IOException {
         Files.deleteIfExists(path);
     }
 
     /** Lets the unwritten parts of a file take no room, on a system that needs to be told. */
     default void makeSparse(Path file) {}
+
+    /** Undoes that for a complete file, on a system whose programs refuse sparse files. It may change the file's times. */
+    default void makeDense(Path file) throws IOException {}
 
     /** Opens a file that may be renamed and deleted while it is open. A writable one is created if it is missing. */
     default SeekableFile open(Path file, boolean isWritable) throws IOException {

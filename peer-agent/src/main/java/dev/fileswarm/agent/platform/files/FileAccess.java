@@ -53,7 +53,7 @@ public interface FileAccess {
      */
     default void keepPrivate(Path path) throws IOException {}
 
-    /** Gives a file that was just moved the access that its new folder passes on, on a system where the folder does not guard it. */
+    /** Gives a file, or a folder with its contents, the access that its folder passes on, on a system where the folder does not guard it. */
     default void inheritFromFolder(Path file) throws IOException {}
 
     /** The command with which a user makes a file private. */

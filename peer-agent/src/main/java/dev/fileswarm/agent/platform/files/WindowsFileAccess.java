@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives privacy by access control lists. As with root, the system's account and the administrators do not count as others.
  *
- * <p>Of a mode, Windows stores only whether a file is read-only. A file's list stands in for its group.
+ * <p>Of a mode, Windows stores only whether a file is read-only.
  */
 final class WindowsFileAccess implements FileAccess {
     static final FileAccess INSTANCE = new WindowsFileAccess();
@@ -192,7 +192,12 @@ final class WindowsFileAccess implements FileAccess {
     }
 
     @Override
-    public boolean copyGroup(Path from, Path to) throws IOException {
+    public boolean copyGroup(Path from, Path to) {
+        return true; // no access depends on a file's group
+    }
+
+    @Override
+    public boolean copyAccessList(Path from, Path to) throws IOException {
         try (Win32 windows = new Win32()) {
             return windows.succeeds("SetFileSecurityW", to, DACL, descriptorOf(windows, from));
         } catch (AccessDeniedException e) {

@@ -49,7 +49,7 @@ public interface FileUsage {
     /** Whether another process has the file open for writing. */
     Answer isOpenForWriting(Path file);
 
-    /** Whether a program has the file open so that the system refuses to rename it. A brief use is waited for. */
+    /** Whether a program has the file open, or runs from it, so that the system refuses to replace it. A brief use is waited for. */
     default boolean blocksRename(Path file) {
         return false;
     }

@@ -19,9 +19,11 @@ final class WindowsFileUsage implements FileUsage {
         return Answer.of(FileHandle.conflicts(file, FileHandle.READ, /* allowsWriters= */ false));
     }
 
+    /** A running program can be opened for deletion, but neither deleted nor replaced. Only opening it for writing shows that. */
     @Override
     public boolean blocksRename(Path file) {
-        while (FileHandle.conflicts(file, FileHandle.DELETE, /* allowsWriters= */ true)) {
+        while (FileHandle.conflicts(file, FileHandle.DELETE, /* allowsWriters= */ true)
+                || FileHandle.conflicts(file, FileHandle.WRITE, /* allowsWriters= */ true)) {
             if (!retries.pause()) return true;
         }
         return false;

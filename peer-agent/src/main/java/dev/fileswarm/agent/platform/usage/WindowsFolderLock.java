@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.platform.usage;
 
 import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.agent.platform.win32.Dlls;
 import dev.fileswarm.agent.platform.win32.FileHandle;
 import dev.fileswarm.agent.platform.win32.Win32;
 import dev.fileswarm.protocol.rollout.State;
@@ -28,6 +29,6 @@ record WindowsFolderLock(State state, long event) implements FolderLock {
 
     @Override
     public void close() {
-        if (state == State.HELD) new FileHandle(event).close();
+        if (state == State.HELD) new FileHandle(Dlls.SYSTEM, event).close();
     }
 }

@@ -5,7 +5,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /** A file or a folder that is open for calls to Windows. Close it once. */
-public record FileHandle(long value) implements AutoCloseable {
+public record FileHandle(Dlls dlls, long value) implements AutoCloseable {
     /** This access conflicts with no other program's. */
     public static final int READ_ATTRIBUTES = 0x80;
 
@@ -39,7 +39,7 @@ public record FileHandle(long value) implements AutoCloseable {
             throws FileSystemException {
         long value = windows.call("CreateFileW", path, access, SHARE_ALL, 0, disposition, flags, 0);
         if (value == INVALID) throw windows.failure(path, windows.lastError());
-        return new FileHandle(value);
+        return new FileHandle(windows.dlls(), value);
     }
 
     /** Whether an open handle forbids this access, or writes although that is not allowed. Opens the file for an instant. */
@@ -55,8 +55,6 @@ public record FileHandle(long value) implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Win32 windows = new Win32()) {
-            windows.call("CloseHandle", value);
-        }
+        dlls.call("CloseHandle", value);
     }
 }

@@ -1,30 +1,17 @@
 package dev.fileswarm.agent.platform.win32;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A few calls to kernel32 and advapi32, and the memory that they use. Not thread-safe.
- *
- * <p>64-bit Windows passes every integer, handle and pointer in a slot of 64 bits. So one method handle serves all functions with the same
- * number of arguments, which spares a command most of the time that linking takes.
  */
 public final class Win32 implements AutoCloseable {
     public static final int ERROR_SHARING_VIOLATION = 32;
@@ -35,50 +22,27 @@ public final class Win32 implements AutoCloseable {
     private static final int ERROR_ACCESS_DENIED = 5;
     private static final int FORMAT_SYSTEM_MESSAGE = 0x1200;
     private static final int MAX_MESSAGE_CHARS = 512;
-    private static final String LITERAL = "\\\\?\\";
-
-    private static final SymbolLookup LIBRARIES =
-            library("kernel32").or(library("advapi32")).or(library("kernelbase"));
-    private static final MemoryLayout CALL_STATE = Linker.Option.captureStateLayout();
-    private static final long ERROR_OFFSET =
-            CALL_STATE.byteOffset(MemoryLayout.PathElement.groupElement("GetLastError"));
-    private static final Map<String, MemorySegment> FUNCTIONS = new ConcurrentHashMap<>();
-    private static final Map<Integer, MethodHandle> BY_ARITY = new ConcurrentHashMap<>();
-
     private final Arena arena = Arena.ofConfined();
-    private final MemorySegment state = arena.allocate(CALL_STATE);
+    private final Dlls dlls;
+    private int lastError;
 
-    @SuppressWarnings("restricted") // the launcher and the jar's manifest enable native access
-    private static SymbolLookup library(String name) {
-        return SymbolLookup.libraryLookup(name, Arena.global());
+    public Win32() {
+        this(Dlls.SYSTEM);
     }
 
-    @SuppressWarnings("restricted")
-    private static MethodHandle link(int arity) {
-        MemoryLayout[] slots = Collections.nCopies(arity, JAVA_LONG).toArray(MemoryLayout[]::new);
-        return Linker.nativeLinker()
-                .downcallHandle(FunctionDescriptor.of(JAVA_LONG, slots), Linker.Option.captureCallState("GetLastError"))
-                .asSpreader(long[].class, arity);
+    public Win32(Dlls dlls) {
+        this.dlls = dlls;
     }
 
-    /** Takes numbers, memory, texts and paths. If the function returns 32 bits, the upper half of the result is undefined. */
+    Dlls dlls() {
+        return dlls;
+    }
+
+    /** See {@link Dlls#call}. */
     public long call(String function, Object... arguments) {
-        long[] slots = new long[arguments.length];
-        for (int i = 0; i < slots.length; i++) {
-            slots[i] = switch (arguments[i]) {
-                case Number number -> number.longValue();
-                case MemorySegment memory -> memory.address();
-                case String text -> arena.allocateFrom(text, UTF_16LE).address();
-                case Path path -> arena.allocateFrom(literal(path), UTF_16LE).address();
-                default -> throw new IllegalArgumentException("cannot pass " + arguments[i]);
-            };
-        }
-        MemorySegment address = FUNCTIONS.computeIfAbsent(function, LIBRARIES::findOrThrow);
-        try {
-            return (long) BY_ARITY.computeIfAbsent(slots.length, Win32::link).invokeExact(address, state, slots);
-        } catch (Throwable e) {
-            throw new IllegalStateException(function + " could not be called", e);
-        }
+        Dlls.Result result = dlls.call(function, arguments);
+        lastError = result.lastError();
+        return result.value();
     }
 
     /** Calls a function that returns a {@code BOOL}. */
@@ -93,7 +57,7 @@ public final class Win32 implements AutoCloseable {
 
     /** {@code GetLastError} after the latest call. */
     public int lastError() {
-        return state.get(JAVA_INT, ERROR_OFFSET);
+        return lastError;
     }
 
     /** Zeroed memory that lasts until {@link #close}. */
@@ -125,12 +89,6 @@ public final class Win32 implements AutoCloseable {
         return succeeds("FormatMessageW", FORMAT_SYSTEM_MESSAGE, 0, error, 0, text, MAX_MESSAGE_CHARS, 0)
                 ? text.getString(0, UTF_16LE).strip().replaceFirst("\\.$", "")
                 : "error " + error;
-    }
-
-    /** With this prefix, a path may have more than 260 characters, and no name means a device. */
-    private static String literal(Path path) {
-        String text = path.toAbsolutePath().normalize().toString();
-        return text.startsWith("\\\\") ? LITERAL + "UNC" + text.substring(1) : LITERAL + text;
     }
 
     @Override

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The new file is put into the slot, and exchanged with the path in one step.
  *   <li>If the path must never be missing, the old file gets a hard link in the slot, is checked again, and is renamed over. This is the
- *       only way that can lose a save, namely a rename between those last two calls.
+ *       only way that can lose a save, namely a rename between those last two calls. Windows does not use it, since it renames
+ *       over no file that is read-only or open.
  *   <li>The old file is renamed aside, and the new one takes the free name. If a save was faster, that is displaced too.
  * </ol>
  *
@@ -70,7 +71,7 @@ public final class Displacement {
     /** @param mayVacate whether a path may be missing for a moment, on a system that cannot exchange files */
     public Displacement(Journal journal, boolean mayVacate) {
         this.journal = journal;
-        this.mayVacate = mayVacate;
+        this.mayVacate = mayVacate || !Ability.REPLACING_OPEN_FILES.isAvailable();
         this.holders = new Holders(journal.root());
     }
 
@@ -115,10 +116,15 @@ public final class Displacement {
         Change change = new Change(number, expected);
         change.source = staged;
         change.repeat(found -> {
-            if (found != null && found.kind() != FileStatus.Kind.FOLDER) return change.replace(found, inheritance);
-            if (found != null && !deleteIfAbandoned(change.path)) change.nameAsConflict();
-            change.create();
-            if (change.next instanceof TreeEntry.File) FileAccess.current().inheritFromFolder(change.path);
+            if (found != null && found.kind() != FileStatus.Kind.FOLDER) {
+                if (!change.replace(found, inheritance)) return false;
+            } else {
+                if (found != null && !deleteIfAbandoned(change.path)) change.nameAsConflict();
+                change.create();
+            }
+            boolean hasInherited = found != null && found.kind() == FileStatus.Kind.FILE;
+            if (change.next instanceof TreeEntry.File && !hasInherited)
+                FileAccess.current().inheritFromFolder(change.path);
             return true;
         });
     }
@@ -130,7 +136,7 @@ public final class Displacement {
             if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) return true;
             Bytecode.deleteIn(folder); // Python would still import a folder that stays, as an empty package
             DesktopFiles.deleteIfAlone(folder);
-            Files.delete(folder);
+            Disk.current().delete(folder);
             return true;
         } catch (DirectoryNotEmptyException e) {
             return false;

@@ -59,6 +59,7 @@ public final class AssembledTree implements Closeable {
 
     public <E extends Exception> void fill(Source<E> source, HashProgress listener)
             throws E, IOException, InterruptedException {
+        staging.guard(/* isUpdate= */ plan != null);
         Preflight.check(index, written, staging);
         ProgressCounter progress = new ProgressCounter(written.bytesOf(index), listener);
         if (!index.isSingleFile()) {

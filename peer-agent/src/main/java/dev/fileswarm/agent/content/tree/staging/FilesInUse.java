@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.io.File;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A file whose writers are unknown counts as in use. {@link #requireKnown} then gives the user the cause.
  */
 public final class FilesInUse {
+    /** Completes "a program has the file". */
+    public static final String USE =
+            Ability.REPLACING_OPEN_FILES.isAvailable() ? "open for writing" : "open or running";
+
     private static final String SQLITE_LOG_SUFFIX = "-wal";
 
     private final FileUsage usage;

@@ -32,6 +32,12 @@ final class StagedFiles {
         }
     }
 
+    /** Call this once a file has all its bytes, and before its identity is read. */
+    static void complete(Path path, TreeEntry.File file) throws IOException {
+        if (file.sizeBytes() == 0) resize(path, file);
+        if (file.sizeBytes() >= MIN_SPARSE_BYTES) Disk.current().makeDense(path);
+    }
+
     private static SteadyFile openOrCreate(Path path, TreeEntry.File file) throws IOException {
         SteadyFile opened = SteadyFile.openOrCreate(path, file.isExecutable() ? EXECUTABLE : PLAIN);
         if (file.sizeBytes() >= MIN_SPARSE_BYTES) Disk.current().makeSparse(path);

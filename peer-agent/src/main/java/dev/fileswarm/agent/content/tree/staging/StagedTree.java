@@ -127,6 +127,7 @@ public final class StagedTree implements PartData {
             TreeIndex index = whole.at(selection.path()).orElseThrow(() -> new NoSuchFileException(selection.path()));
             UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
             PathFilter written = untouched.written(selection.filter(index));
+            staging.guard(index.isSingleFile() ? Files.isRegularFile(target) : Files.isDirectory(target));
             Preflight.check(index, written, staging);
             staging.select(index, selection, written, indexFiles);
             Subtrees reused = reuse == null ? Subtrees.NONE : reuse.moveInto(staging.content());
@@ -286,7 +287,7 @@ public final class StagedTree implements PartData {
     }
 
     private FileIdentity completeFile(Path staged, TreeEntry.File file, @Nullable Umask mask) throws IOException {
-        if (file.sizeBytes() == 0) StagedFiles.resize(staged, file);
+        StagedFiles.complete(staged, file);
         FileStatus status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
         if (mask != null && !mask.isAppliedTo(status.mode(), file.isExecutable())) {
             mask.applyToFile(staged, file.isExecutable());

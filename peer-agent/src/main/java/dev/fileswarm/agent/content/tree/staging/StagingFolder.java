@@ -52,6 +52,16 @@ record StagingFolder(Path path, boolean isResumed) {
         }
     }
 
+    /**
+     * Call this before the first file is staged. It matters where files keep the access control list of the folder in which they were
+     * created. An update may write to folders that admit fewer accounts than this one's parent, so its files stay private until each gets
+     * the list of its place. A new target is moved as a whole, and needs the parent's list.
+     */
+    void guard(boolean isUpdate) throws IOException {
+        if (isUpdate) FileAccess.current().keepPrivate(path);
+        else if (isResumed) FileAccess.current().inheritFromFolder(path);
+    }
+
     /** In a folder that others can write to, another user could have prepared one that contains links. */
     private static void requireOwnFolder(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {

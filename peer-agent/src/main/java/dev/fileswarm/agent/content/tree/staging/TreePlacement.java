@@ -40,7 +40,7 @@ final class TreePlacement {
             else Placement.withoutReplacing(staging.content(), target);
             return;
         }
-        if (replace && !isFolder(target)) Files.deleteIfExists(target);
+        if (replace && !isFolder(target)) Disk.current().delete(target);
         try {
             Disk.current().retryWhileOpen(() -> Files.move(staging.content(), target));
         } catch (FileAlreadyExistsException e) {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.store.BootId;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.gateway.http.Refusal;
+import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
@@ -231,6 +232,7 @@ final class Part {
             SteadyFile.sync(file);
             placed = drop.folder().place(file, path);
         }
+        if (path.name() != null) FileAccess.current().inheritFromFolder(placed);
         String storedPath = PathNames.current().treePath(drop.folder().drop().folder(), placed);
         drop.allowance()
                 .finish(

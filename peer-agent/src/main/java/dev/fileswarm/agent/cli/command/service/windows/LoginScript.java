@@ -83,7 +83,7 @@ public final class LoginScript implements Unit, ServiceManager {
 
     @Override
     public boolean isEnabled() {
-        return key.exists();
+        return key.isEnabled();
     }
 
     @Override
