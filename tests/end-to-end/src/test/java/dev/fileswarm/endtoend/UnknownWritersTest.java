@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
@@ -66,6 +67,27 @@ class UnknownWritersTest {
             assertThat(lars.run(update).expect(1).err()).contains("notes (conflict, lars).txt");
             assertThat(notes).hasContent("second");
             assertThat(target.resolve("notes (conflict, lars).txt")).hasContent("first");
+
+            Path synced = network.folder("synced");
+            try {
+                network.home("lena")
+                        .run("sync", source.toString(), "lena/notes", "--with", "lars", "--allow", "public")
+                        .expect(0);
+                lars.run("sync", synced.toString(), "lena/notes", "--wait").expect(0);
+                Files.writeString(trouble, "exit 1");
+                Files.writeString(source.resolve("notes.txt"), "third");
+                await().atMost(Fileswarm.TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(lars.inProcess().run("status").err())
+                                        .contains("lsof gives no usable answer"));
+                assertThat(synced.resolve("notes.txt")).hasContent("second");
+                Files.writeString(trouble, "");
+                await().atMost(Fileswarm.TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(synced.resolve("notes.txt")).hasContent("third"));
+            } finally {
+                lars.run("stop");
+            }
         }
     }
 
