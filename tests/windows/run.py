@@ -302,7 +302,7 @@ class WindowsTest(unittest.TestCase):
         shutil.copy(DRIVE / "windows/system32/cmd.exe", here / "tool.exe")
         self.anna.run("push", here)
         self.ben.run("get", "ann/tools", "-o", there)
-        self.anna.run("push", write(here, {"a.txt": "2", "tool.exe": "newer"}))
+        self.anna.run("push", write(here, {"a.txt": "2", "tool.exe": "newer"}), "--allow", "deletion")
         tool = [*WINE, on_windows(there / "tool.exe")]
         with subprocess.Popen(tool, cwd=WORK, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
             assert process.stdout
