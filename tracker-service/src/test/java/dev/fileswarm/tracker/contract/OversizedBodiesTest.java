@@ -140,11 +140,18 @@ class OversizedBodiesTest {
                 .replace("{tree}", "tree-" + "0".repeat(64) + "-1")
                 .replaceAll("\\{\\w+}", "ann");
         Api caller = path.endsWith("/invitations") ? operator : ann;
-        long startNanos = System.nanoTime();
+        Duration before = processorTime();
         String answer =
                 caller.send(operation.method(), path, body).is(400).response().body();
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(QUICK);
+        assertThat(processorTime().minus(before)).isLessThan(QUICK);
         assertThat(answer.length()).isLessThan(MAX_ANSWER_CHARS);
         return answer;
+    }
+
+    /** Unlike the time that passes, it does not depend on the other tests that run. */
+    private static Duration processorTime() {
+        return ProcessHandle.of(tracker.pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow();
     }
 }
