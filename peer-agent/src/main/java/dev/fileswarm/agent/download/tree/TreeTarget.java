@@ -213,7 +213,7 @@ public final class TreeTarget implements JobTarget {
                 indexes.cutListOf(update.download()),
                 update.needed(),
                 update.targetCopy().event(),
-                update.isWhole() ? history.recorder().cachingOf(request.tree()) : Optional::empty);
+                history.recorder().cachingOf(request.tree()));
     }
 
     private JobResult conclude(FetchReport report, TreeUpdate update, AgentListener listener)

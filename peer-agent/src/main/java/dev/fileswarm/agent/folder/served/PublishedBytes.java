@@ -47,8 +47,9 @@ public final class PublishedBytes implements LocalBytes {
     private static List<FileBytes> find(SharedTree tree, TreeEntry.File wanted, boolean onDisk) {
         try (ServedFilesHandle.Lease lease = tree.open()) {
             TreeEntry.File file = lease.files().index().findEqual(wanted).orElse(null);
-            if (file == null) return List.of();
             List<FileBytes> places = new ArrayList<>();
+            tree.originals().find(wanted).ifPresent(places::add);
+            if (file == null) return places;
             Optional<Path> unchanged = onDisk ? lease.files().findUnchanged(file) : Optional.empty();
             if (unchanged.isPresent()) places.add(FileBytes.whileUnchanged(unchanged.get()));
             if (tree.isCached()) tree.cache().find(lease.files(), file).ifPresent(places::add);

@@ -153,6 +153,11 @@ public record ServedCopyFolder(Path path) {
         return path.resolve("cache");
     }
 
+    /** The folder of the {@link OriginalFiles}. */
+    Path originals() {
+        return path.resolve("originals");
+    }
+
     EdgeChunks edges(ContentId body) {
         return new EdgeChunks(path.resolve("edges"), body.layout());
     }

@@ -63,6 +63,7 @@ public final class SharedTree implements ContentSource {
     private final Optional<MetadataSource> patch;
     private final ServedFilesHandle handle;
     private final PushCache cache;
+    private final OriginalFiles originals;
     private final boolean isCached;
     private final ChunkSet edges;
     private final Listener listener;
@@ -110,6 +111,7 @@ public final class SharedTree implements ContentSource {
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new ServedFilesHandle(copy, root, folder);
         this.cache = new PushCache(folder.cache(), budget);
+        this.originals = new OriginalFiles(folder.originals(), budget);
         this.isCached = isPushedInPlace() || Files.isDirectory(folder.cache());
         this.edges = folder.edges(body).stored();
         this.checks = work.newJob();
@@ -327,6 +329,10 @@ public final class SharedTree implements ContentSource {
                 && copy.scope().equals(former.copy.scope())) cache.inherit(former.cache);
     }
 
+    OriginalFiles originals() {
+        return originals;
+    }
+
     PushCache cache() {
         return cache;
     }
@@ -437,6 +443,7 @@ public final class SharedTree implements ContentSource {
 
     void close() {
         cache.close();
+        originals.close();
         handle.close();
         checks.release();
     }

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +62,13 @@ public final class TreeSeeder {
             @Nullable Path cutList,
             PathFilter present,
             @Nullable FolderEvent event,
-            Supplier<Optional<LocalBytes>> caching) {}
+            Supplier<Optional<LocalBytes>> caching) {
+        boolean isWhole() {
+            return request.include().isEmpty()
+                    && request.exclude().isEmpty()
+                    && index.rootPath().isEmpty();
+        }
+    }
 
     /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
     private interface HashSource {
@@ -97,7 +104,9 @@ public final class TreeSeeder {
     /** Serves a tree that has just been downloaded, without hashing it again. */
     public void seed(Arrival arrival, StagedTree staged, ChunkSet edges, Manifest manifest, Optional<PatchFile> patch)
             throws InterruptedException {
-        add(arrival, patch, into -> {
+        // The staged chunks also have the bytes of the neighbours that the user has edited.
+        LocalBytes fetched = file -> Stream.of((into, offset) -> staged.read(into, file.bodyOffset() + offset));
+        add(arrival, patch, fetched, into -> {
             Files.copy(staged.metadata().blockHashes(), into.metadata().blockHashes());
             Files.copy(staged.metadata().identities(), into.metadata().identities());
             staged.moveDeferredInto(into.metadata());
@@ -109,7 +118,11 @@ public final class TreeSeeder {
     /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. Returns whether they were. */
     public boolean adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
         if (isServed(arrival.request().id(), RealPaths.ofOrSame(arrival.target()))) return false;
-        add(arrival, Optional.empty(), into -> hash(arrival.index(), arrival.target(), into.metadata(), progress));
+        add(
+                arrival,
+                Optional.empty(),
+                LocalBytes.NONE,
+                into -> hash(arrival.index(), arrival.target(), into.metadata(), progress));
         return true;
     }
 
@@ -154,7 +167,8 @@ public final class TreeSeeder {
     }
 
     /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
-    private void add(Arrival arrival, Optional<PatchFile> patch, HashSource hashes) throws InterruptedException {
+    private void add(Arrival arrival, Optional<PatchFile> patch, LocalBytes fetched, HashSource hashes)
+            throws InterruptedException {
         ServedCopyFolder folder = null;
         try {
             folder = trees.createFolder(arrival.request().scope().isPrivate());
@@ -168,7 +182,9 @@ public final class TreeSeeder {
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
             Optional<LocalBytes> edited = arrival.caching().get();
-            if (edited.isPresent()) Files.createDirectory(folder.cache());
+            boolean isCached = edited.isPresent() && arrival.isWhole();
+            if (isCached) Files.createDirectory(folder.cache());
+            else if (edited.isPresent()) OriginalFiles.collect(arrival, folder, trees);
             boolean isWholeVersion =
                     arrival.request().hardLinks() != null && arrival.present().selectsAll();
             if (isWholeVersion) folder.syncExceptManifest();
@@ -184,8 +200,13 @@ public final class TreeSeeder {
                     arrival.event());
             ServedCopyFolder added = folder;
             folder = null;
-            edited.ifPresent(bytes ->
-                    new CacheFiller(trees).fill(added, arrival.index().fileCount(), /* afresh= */ false, bytes));
+            if (isCached)
+                new CacheFiller(trees)
+                        .fill(
+                                added,
+                                arrival.index().fileCount(),
+                                /* afresh= */ false,
+                                edited.orElseThrow().or(fetched));
         } catch (IOException | UncheckedIOException e) {
             log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
         } finally {

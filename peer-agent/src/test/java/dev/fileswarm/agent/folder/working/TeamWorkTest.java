@@ -9,7 +9,14 @@ import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.displaced.Displacement;
+import dev.fileswarm.agent.content.tree.displaced.Expectation;
+import dev.fileswarm.agent.content.tree.displaced.Journal;
+import dev.fileswarm.agent.content.tree.displaced.Journals;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -116,12 +123,6 @@ class TeamWorkTest {
 
         private final Set<String> discarded = new HashSet<>();
 
-        /** A partial update may delete the cache. A push fills it again, and so does a whole update of a folder without edits. */
-        private boolean isCached;
-
-        /** The texts that were replaced by hand while no cache had them. History may lack only these. */
-        private final Set<String> uncached = new HashSet<>();
-
         Colleague(String name) throws Exception {
             this.name = name;
             this.folder = root.resolve(name + "-folder");
@@ -160,15 +161,6 @@ class TeamWorkTest {
             else if (before.containsKey(path))
                 Files.move(folder.resolve(path), place(other), StandardCopyOption.REPLACE_EXISTING);
             model.edited(before, disk());
-            noteUncached();
-        }
-
-        private void noteUncached() throws IOException {
-            if (isCached) return;
-            Map<String, String> disk = disk();
-            expected.base.forEach((path, text) -> {
-                if (!text.equals(disk.get(path))) uncached.add(text);
-            });
         }
 
         /** Replaces the folder by a copy from before an update. A conditional push must then not undo that update. */
@@ -225,8 +217,6 @@ class TeamWorkTest {
             }
             if (force) model.overwritten(expected, asked, before, disk());
             else model.updated(expected, asked, before, disk(), said.toString());
-            isCached = part.isEmpty() && (isCached || disk().equals(model.latest()));
-            noteUncached();
             assertEditsAreCounted();
         }
 
@@ -235,17 +225,8 @@ class TeamWorkTest {
             for (Map.Entry<ArtifactVersion, Map<String, String>> version : held.entrySet()) {
                 log("restores v" + version.getKey().number());
                 folder = root.resolve("restored-" + history.size());
-                try {
-                    kept.restore(TreeAgents.request(version.getKey(), folder), NOBODY);
-                    assertThat(disk()).isEqualTo(version.getValue());
-                } catch (AgentException e) {
-                    if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
-                    assertThat(TeamModel.namedIn(e.getMessage()))
-                            .as(e.getMessage())
-                            .isNotEmpty()
-                            .map(version.getValue()::get)
-                            .isSubsetOf(uncached);
-                }
+                kept.restore(TreeAgents.request(version.getKey(), folder), NOBODY);
+                assertThat(disk()).isEqualTo(version.getValue());
             }
             for (String text : discarded) {
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -311,7 +292,6 @@ class TeamWorkTest {
             latest = trees().resolve(Reference.parse(ARTIFACT)).version();
             held.put(latest, model.latest());
             publisher = this;
-            isCached = true;
             history.add("v" + latest.number());
             assertThat(latest.scope().isPrivate()).isTrue();
         }
@@ -343,7 +323,7 @@ class TeamWorkTest {
             pushed();
         }
 
-        /** Leaves what an agent does that is killed while it places files: the record of the update, and some of its changes. */
+        /** Leaves what an agent does that is killed while it places files: the record of the update, its journal, and some of its changes. */
         private void crashInUpdate() throws Exception {
             TreeChanges changes;
             try {
@@ -363,9 +343,8 @@ class TeamWorkTest {
                     .open(folder, ArtifactId.parse(ARTIFACT))
                     .orElseThrow()) {
                 checkout.beginUpdate(Part.whole(KnownVersion.of(latest)), index);
+                displace(placed, checkout, index);
             }
-            for (String path : placed) write(path, model.latest().get(path));
-            noteUncached();
             Map<String, String> disk = disk();
             model.received(
                     expected,
@@ -373,6 +352,33 @@ class TeamWorkTest {
                             .filter(path -> !TeamModel.differ(disk, model.latest(), path))
                             .toList());
             assertEditsAreCounted();
+        }
+
+        private void displace(List<String> paths, Checkout checkout, Path index) throws Exception {
+            long base = checkout.version().map(KnownVersion::number).orElse(0L);
+            Journal.Terms terms = new Journal.Terms(ArtifactId.parse(ARTIFACT), base, true, false, name, false, false);
+            try (TreeIndex next = TreeIndex.open(index);
+                    Journal journal =
+                            new Journals(agents.home(name).resolve("store")).begin(folder.toRealPath(), false, terms)) {
+                Displacement displacement = new Displacement(journal, true);
+                for (String path : paths) {
+                    if (Files.exists(folder.resolve(path)))
+                        displacement.remove(
+                                0,
+                                new Expectation(
+                                        path,
+                                        path,
+                                        EntryText.of(checkout.base()
+                                                .index()
+                                                .find(path)
+                                                .orElse(null)),
+                                        EntryText.of(next.find(path).orElse(null)),
+                                        Expectation.stampOf(FileIdentity.of(folder.resolve(path))),
+                                        false,
+                                        false));
+                    write(path, model.latest().get(path));
+                }
+            }
         }
 
         private PushRequest request(String artifact) {
