@@ -88,7 +88,9 @@ class DurableWritesArchitectureTest {
                                         + " VersionMetadata",
                                 "lie on the path of a save or a rollout, which syncs only the steps that need it"),
                         entry("UnitFiles", "syncs the folder after it has set the file's mode"),
-                        entry("Push Restorer SnapshotWriter Subtrees TreePlacement Displacement", "move content"),
+                        entry(
+                                "Intake Push Restorer SnapshotWriter Subtrees TreePlacement Displacement",
+                                "move content"),
                         entry(
                                 "ArtifactReader ContentFolder StagingFolder TableFile UntouchedFiles",
                                 "keep caches and resume data"),

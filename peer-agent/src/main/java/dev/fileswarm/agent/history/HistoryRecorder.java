@@ -3,8 +3,9 @@ package dev.fileswarm.agent.history;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.artifact.VersionProof;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
@@ -37,6 +38,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A push calls {@link #keepSuperseded} before it publishes. An update calls {@link #begin}, and history judges the files that it
  * displaces. Afterwards, {@link #pushed} or {@link #received} records the new version. After a crash in between, the next push or update
- * records it. A file that does not fit is not kept: an update names it in a warning, and goes on.
+ * records it. A displaced file that history cannot take stays in its folder under another name, and the update warns of it.
  *
  * @param machine the name in the conflict copies of an update that was given none
  */
@@ -95,17 +97,17 @@ public record HistoryRecorder(
     public void keepSuperseded(ArtifactId artifact, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException {
         if (!store.isOn()) return;
-        Intake intake = new Intake(store, artifact);
-        PublishedBytes published = copiesOf(artifact);
-        changes.forEach(pair -> {
-            if (pair.former() instanceof TreeEntry.File file)
-                intake.add(file, KeptFile.Reason.of(pair), null, target -> published.preserve(file, target));
-        });
         long version = recordBase(artifact, former);
-        intake.commit(
-                version,
-                former.hasPrivateFiles(),
-                store.records(artifact).modes().get(version));
+        Modes modes = store.records(artifact).modes().get(version);
+        Intake intake =
+                new Intake(store, new Intake.Origin(artifact, version, former.hasPrivateFiles(), modes, former.path()));
+        Intake.Originals originals = originalsOf(artifact);
+        for (Iterator<EntryPair> rest = changes.iterator(); rest.hasNext(); ) {
+            EntryPair pair = rest.next();
+            if (pair.former() instanceof TreeEntry.File file)
+                intake.addOriginal(file, KeptFile.Reason.of(pair), originals);
+        }
+        intake.finish();
     }
 
     /** Call this before the first file of the target is replaced. */
@@ -126,25 +128,24 @@ public record HistoryRecorder(
                         Objects.requireNonNullElse(destination.conflictLabel(), machine.value()),
                         destination.automatic() == SyncRole.WRITER,
                         destination.runsByItself() && update.number() < version));
-        return new Supersession(update, journal, settlementOf(journal), modes, listener);
+        return new Supersession(update, journal, settlementOf(journal, modes), listener);
     }
 
-    private Settlement settlementOf(Journal journal) {
-        PublishedBytes published = PublishedBytes.of(
-                trees, copy -> copy.artifact().equals(journal.terms().artifact()));
-        return new Settlement(journal, store, published::preserve);
+    Settlement settlementOf(Journal journal, @Nullable Modes modes) {
+        return new Settlement(journal, store, originalsOf(journal.terms().artifact()), modes);
     }
 
     @Override
     public void recover(Path path, AgentListener listener) throws IOException, InterruptedException {
         Path realPath = RealPaths.ofNearest(path);
+        store.findShelvesAround(realPath);
         journals.recover(realPath, journal -> {
             ArtifactId artifact = journal.terms().artifact();
             Modes modes = artifact == null
                     ? null
                     : store.records(artifact).modes().get(journal.terms().version());
-            Settlement.Outcome outcome = settlementOf(journal).run(/* isComplete= */ false, modes);
-            warnOf(outcome.notKept(), listener);
+            Settlement.Outcome outcome = settlementOf(journal, modes).run(/* isComplete= */ false);
+            warnOfRefused(outcome, listener);
             warnOfCopies(journal.root(), outcome.setAside(), listener);
             recoveries.add(realPath, outcome);
         });
@@ -156,10 +157,10 @@ public record HistoryRecorder(
                     + " was cut short, and your side of it is kept as " + copies.names(PathList.MAX_NOTED)));
     }
 
-    public static void warnOf(PathList notKept, AgentListener listener) {
-        if (notKept.count() > 0)
-            listener.on(new AgentEvent.Warning("too large for history or its disk, so the former data is not kept: "
-                    + notKept.names(PathList.MAX_NOTED)));
+    static void warnOfRefused(Settlement.Outcome outcome, AgentListener listener) {
+        if (outcome.notKept().count() > 0)
+            listener.on(new AgentEvent.Warning("history cannot take the former data (" + outcome.cause()
+                    + "), so that stays as " + outcome.notKept().names(PathList.MAX_NOTED)));
     }
 
     /** Returns the modes of what an update replaces. The user may have restricted them since they were recorded for its base. */
@@ -179,8 +180,25 @@ public record HistoryRecorder(
         }
     }
 
-    private PublishedBytes copiesOf(ArtifactId artifact) {
-        return PublishedBytes.of(trees, copy -> copy.artifact().equals(artifact));
+    private Intake.Originals originalsOf(@Nullable ArtifactId artifact) {
+        PublishedBytes published =
+                PublishedBytes.of(trees, copy -> copy.artifact().equals(artifact));
+        return new Intake.Originals() {
+            @Override
+            public boolean has(TreeEntry.File file) {
+                return file.sizeBytes() == 0 || published.find(file).findAny().isPresent();
+            }
+
+            @Override
+            public boolean preserve(TreeEntry.File file, Path target) throws IOException {
+                return published.preserve(file, target);
+            }
+        };
+    }
+
+    @Override
+    public void makeRoom(Path folder, long neededBytes) throws StoreException {
+        HistoryRoom.makeUnasked(store, folder, neededBytes);
     }
 
     @Override
@@ -269,11 +287,11 @@ public record HistoryRecorder(
         return stored != null ? stored : artifacts.lookup().resolve(version).version();
     }
 
-    /** Finds out during a whole download whether to cache it, so that the next push has the originals of the edited files. */
+    /** Finds out during a download whether to cache it, so that the next push has the originals of the edited files. */
     public Supplier<Optional<LocalBytes>> cachingOf(TreeRequest tree) {
         if (!store.isOn() || tree.hardLinks() != null) return Optional::empty;
-        Optional<LocalBytes> kept =
-                Optional.of(file -> Stream.of(FileBytes.of(store.fileOf(tree.artifact(), file.content()))));
+        Optional<LocalBytes> kept = Optional.of(file -> Stream.of(
+                (into, offset) -> SteadyFile.readOnce(store.fileOf(tree.artifact(), file.content()), into, offset)));
         if ((tree.size() <= SMALL_BYTES && tree.files() <= SMALL_FILES)
                 || trees.workingCopies().recordsOf(tree.artifact()).stream()
                         .anyMatch(folder -> folder.lastPush() != null)) return () -> kept;

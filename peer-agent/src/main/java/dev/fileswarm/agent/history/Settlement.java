@@ -2,11 +2,9 @@ package dev.fileswarm.agent.history;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.DurableFiles;
-import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -20,7 +18,7 @@ import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
-import dev.fileswarm.agent.platform.files.FileInspector;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.usage.FileUsage;
@@ -32,12 +30,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +46,9 @@ import org.jspecify.annotations.Nullable;
  * a program may write it, or it is an edit      gets a conflict name; with --force, goes to history as a discarded edit
  * it is the base's file                         goes to history
  * it equals the new version's file              is dropped
+ * it is large, and the update has moved it      is dropped
  * its path is still vacant, after a failure     goes back
+ * history cannot take it                        gets a conflict name that no push takes
  * </pre>
  *
  * <p>No program can open a file in a slot any more. So the writers are looked for first, and a file that has none is final.
@@ -57,68 +56,76 @@ import org.jspecify.annotations.Nullable;
 final class Settlement {
     private final Journal journal;
     private final @Nullable Intake intake;
-    private final Originals originals;
+    private final Intake.Originals originals;
     private final FileUsage usage = FileUsage.current();
     private final PathList.Builder setAside = new PathList.Builder();
+    private final PathList.Builder notKept = new PathList.Builder();
     private final Set<Path> changedFolders = new HashSet<>();
-
-    /** The files of the base that no slot has had so far, by path. */
-    private final Map<String, EntryPair> edited = new LinkedHashMap<>();
-
-    private final Set<String> keptFormers = new HashSet<>();
-
-    /** Finds a file of the base that the user has edited, which is then only in a cache. */
-    interface Originals {
-        boolean preserve(TreeEntry.File file, Path target) throws IOException;
-    }
+    private Set<ContentId> arrivals = Set.of();
+    private String cause = "";
 
     /**
      * What has become of the files.
      *
      * @param discarded the content ids of the first edits that history has kept, by path
+     * @param notKept the new names of the files that history could not take
+     * @param cause why it could not take the last of those
      */
-    record Outcome(Map<String, String> discarded, PathList notKept, PathList setAside) {}
+    record Outcome(Map<String, String> discarded, PathList notKept, String cause, PathList setAside) {}
 
-    Settlement(Journal journal, HistoryStore store, Originals originals) {
-        ArtifactId artifact = journal.terms().artifact();
+    /**
+     * Begins to settle a journal.
+     *
+     * @param originals finds a file of the base that the user has edited, which is then only in a cache
+     * @param modes those that the displaced files have had; null if they are unknown
+     */
+    Settlement(Journal journal, HistoryStore store, Intake.Originals originals, @Nullable Modes modes) {
+        Journal.Terms terms = journal.terms();
+        ArtifactId artifact = terms.artifact();
         this.journal = journal;
-        this.intake = artifact == null || !store.isOn() ? null : new Intake(store, artifact);
+        this.intake = artifact == null || !store.isOn()
+                ? null
+                : new Intake(
+                        store,
+                        new Intake.Origin(artifact, terms.version(), terms.isPrivate(), modes, journal.target()));
         this.originals = originals;
     }
 
     /** Notes that the former file of a pair, which has its paths within the artifact, may be in no slot. */
-    void addEdited(EntryPair pair) {
-        if (intake != null
-                && pair.former() instanceof TreeEntry.File file
-                && intake.admits(file.sizeBytes())
-                && edited.size() < Intake.MAX_FILES
-                && !keptFormers.contains(file.path())) edited.put(file.path(), pair);
+    void addEdited(EntryPair pair) throws IOException, InterruptedException {
+        if (intake != null && pair.former() instanceof TreeEntry.File file)
+            intake.addOriginal(file, KeptFile.Reason.of(pair), originals);
+    }
+
+    /** Names the large files that the update has placed. History needs no second copy of one that was only moved. */
+    void setArrivals(Set<ContentId> contents) {
+        arrivals = contents;
     }
 
     /**
      * Finishes the journal.
      *
      * @param isComplete whether the update has reached every path
-     * @param modes those that the displaced files have had; null if they are unknown
      */
-    Outcome run(boolean isComplete, @Nullable Modes modes) throws IOException, InterruptedException {
+    Outcome run(boolean isComplete) throws IOException, InterruptedException {
         journal.forEachSlot(slot -> usage.expect(Stream.of(slot.file(), slot.aside())));
         journal.forEachSlot(slot -> judge(slot, isComplete));
-        changedFolders.forEach(DurableFiles::syncFolder);
-        Map<String, String> discarded = new TreeMap<>();
+        Map<String, String> discarded = Map.of();
         if (intake != null) {
-            for (EntryPair pair : edited.values()) {
-                if (pair.former() instanceof TreeEntry.File file)
-                    intake.add(file, KeptFile.Reason.of(pair), null, target -> originals.preserve(file, target));
-            }
             StepProbe.step(journal.root());
-            intake.commit(journal.terms().version(), journal.terms().isPrivate(), modes).stream()
-                    .filter(file -> file.reason() == KeptFile.Reason.DISCARDED)
-                    .limit(PathList.MAX_PATHS)
-                    .forEach(file -> discarded.put(file.path(), file.content()));
+            Intake.Outcome taken = intake.finish();
+            discarded = taken.discarded();
+            if (!taken.refused().isEmpty())
+                journal.forEachSlot(slot -> {
+                    for (Path file : List.of(slot.file(), slot.aside())) {
+                        String why = taken.refused().get(file);
+                        if (why != null) leaveBeside(file, slot, why);
+                    }
+                });
         }
+        changedFolders.forEach(DurableFiles::syncFolder);
         journal.finish();
-        return new Outcome(discarded, intake == null ? PathList.NONE : intake.refused(), setAside.build());
+        return new Outcome(discarded, notKept.build(), cause, setAside.build());
     }
 
     private void judge(Journal.Slot slot, boolean isComplete) throws IOException, InterruptedException {
@@ -148,22 +155,31 @@ final class Settlement {
             boolean isPrecaution = hasWriter == Answer.UNKNOWN && found.hasContentOf(pair.former());
             if (hasWriter != Answer.NO || found.isFolder() || !found.hasContentOf(pair.next()))
                 nameAsConflict(path, slot, journal.terms().sharesCopies() && !isPrecaution);
-        } else if (isFile
-                && journal.terms().isRollback()
-                && (intake == null || !intake.admits(status.identity().sizeBytes()))) {
+        } else if (isFile && journal.terms().isRollback() && intake == null) {
             if (!found.hasContentOf(pair.next())) nameAsConflict(path, slot, /* isShared= */ false);
         } else if (isFile) {
-            keep(found, expected, /* isFinal= */ hasWriter == Answer.NO);
+            keep(found, slot, /* isIdle= */ hasWriter == Answer.NO);
         }
     }
 
-    private void nameAsConflict(Path file, Journal.Slot slot, boolean isShared) throws IOException {
+    private void nameAsConflict(Path file, Journal.Slot slot, boolean isShared)
+            throws IOException, InterruptedException {
+        setAside.add(moveBeside(file, slot, isShared));
+        addEdited(slot.expected().entries());
+    }
+
+    private void leaveBeside(Path file, Journal.Slot slot, String why) throws IOException {
+        notKept.add(moveBeside(file, slot, /* isShared= */ false));
+        cause = why;
+    }
+
+    /** Returns the file's new path in the target. */
+    private String moveBeside(Path file, Journal.Slot slot, boolean isShared) throws IOException {
         Path beside = freeFolderFor(slot.origin()).resolve(slot.origin().getFileName());
         Path copy = ConflictNames.beside(beside, journal.terms().label(), isShared);
         StepProbe.step(slot.origin());
         moveOut(file, copy);
-        setAside.add(PathNames.current().treePath(journal.root(), copy));
-        addEdited(slot.expected().entries());
+        return PathNames.current().treePath(journal.root(), copy);
     }
 
     private Answer hasWriter(Path file, Path origin) {
@@ -189,38 +205,23 @@ final class Settlement {
     }
 
     /** Gives a file to history, as the base's or as a discarded edit. */
-    private void keep(DiskEntry found, Expectation expected, boolean isFinal) throws IOException, InterruptedException {
+    private void keep(DiskEntry found, Journal.Slot slot, boolean isIdle) throws IOException, InterruptedException {
         if (intake == null) return;
-        EntryPair pair = expected.entries();
-        ContentId content = intake.admits(found.status().identity().sizeBytes())
-                ? found.content().orElse(null)
-                : null;
+        EntryPair pair = slot.expected().entries();
+        FileIdentity identity = found.status().identity();
+        ContentId content = found.content().orElse(null);
         if (content == null) {
-            intake.refuse(expected.path());
+            leaveBeside(found.path(), slot, "it cannot be read");
         } else if (pair.former() instanceof TreeEntry.File former && content.equals(former.content())) {
-            intake.add(
-                    former, KeptFile.Reason.of(pair), expected.path(), target -> take(found, content, isFinal, target));
-            keptFormers.add(former.path());
-            edited.remove(former.path());
+            if (!arrivals.contains(content))
+                intake.addLeaving(former, KeptFile.Reason.of(pair), found.path(), identity, isIdle);
             return;
         } else if (!found.hasContentOf(pair.next())) {
-            TreeEntry.File edit =
-                    new TreeEntry.File(expected.outerPath(), found.status().isExecutable(), content, 0, 0);
-            intake.add(
-                    edit, KeptFile.Reason.DISCARDED, expected.path(), target -> take(found, content, isFinal, target));
+            TreeEntry.File edit = new TreeEntry.File(
+                    slot.expected().outerPath(), found.status().isExecutable(), content, 0, 0);
+            intake.addLeaving(edit, KeptFile.Reason.DISCARDED, found.path(), identity, isIdle);
         }
         addEdited(pair);
-    }
-
-    /** History links a file that has no writer and no other name, and copies any other. */
-    private static boolean take(DiskEntry found, ContentId content, boolean isFinal, Path target) throws IOException {
-        if (isFinal
-                && FileInspector.current().linkCount(found.path()) == 1
-                && Placement.tryLink(target, found.path())) {
-            FileAccess.current().keepPrivate(target);
-            return true;
-        }
-        return FileBytes.extract(Stream.of(FileBytes.of(found.path())), content, target);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.history;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -31,22 +30,15 @@ public final class Supersession implements Closeable {
     private final Journal journal;
     private final Displacement displacement;
     private final Settlement settlement;
-    private final @Nullable Modes modes;
     private final AgentListener listener;
     private boolean isSettled;
 
-    Supersession(
-            HistoryRecorder.Update update,
-            Journal journal,
-            Settlement settlement,
-            @Nullable Modes modes,
-            AgentListener listener) {
+    Supersession(HistoryRecorder.Update update, Journal journal, Settlement settlement, AgentListener listener) {
         this.update = update;
         this.journal = journal;
         this.displacement =
                 new Displacement(journal, /* mayVacate= */ update.destination().runsByItself());
         this.settlement = settlement;
-        this.modes = modes;
         this.listener = listener;
     }
 
@@ -54,15 +46,16 @@ public final class Supersession implements Closeable {
         return displacement;
     }
 
-    /** Keeps what the update has displaced, or names it in a warning. Returns null if it has only added files. */
+    /** Keeps what the update has displaced. Returns null if it has only added files. */
     public @Nullable Superseded settle() throws IOException, InterruptedException {
         isSettled = true;
         TreeIndex index = update.index();
         update.plan()
                 .visitEditedFiles(
                         pair -> settlement.addEdited(new EntryPair(outer(pair.former()), outer(pair.next()))));
-        Settlement.Outcome outcome = settlement.run(/* isComplete= */ true, modes);
-        HistoryRecorder.warnOf(outcome.notKept(), listener);
+        settlement.setArrivals(update.plan().writtenLargeFiles());
+        Settlement.Outcome outcome = settlement.run(/* isComplete= */ true);
+        HistoryRecorder.warnOfRefused(outcome, listener);
         PathList setAside = displacement.setAside().plus(outcome.setAside());
         TreeChanges changes = update.plan().changes();
         if (changes.changed().count()
@@ -96,15 +89,25 @@ public final class Supersession implements Closeable {
         return entry instanceof TreeEntry.File file ? update.index().outer(file) : entry;
     }
 
-    /** If this fails too, the journal stays for the next run. */
     @Override
     public void close() {
+        closeSettling(journal, () -> {
+            if (isSettled) return;
+            Settlement.Outcome outcome = settlement.run(/* isComplete= */ false);
+            HistoryRecorder.warnOfRefused(outcome, listener);
+            HistoryRecorder.warnOfCopies(journal.root(), displacement.setAside().plus(outcome.setAside()), listener);
+        });
+    }
+
+    interface Settling {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** If the settling fails, the journal stays for the next run. */
+    static void closeSettling(Journal journal, Settling settling) {
         boolean isInterrupted = Thread.interrupted(); // a cancellation must not leave the user's files hidden
         try (journal) {
-            if (isSettled) return;
-            Settlement.Outcome outcome = settlement.run(/* isComplete= */ false, modes);
-            HistoryRecorder.warnOf(outcome.notKept(), listener);
-            HistoryRecorder.warnOfCopies(journal.root(), displacement.setAside().plus(outcome.setAside()), listener);
+            settling.run();
         } catch (IOException e) {
             log.warn(
                     "the files that an update has displaced stay hidden in {} until the next one: {}",

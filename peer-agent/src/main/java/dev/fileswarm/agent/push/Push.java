@@ -71,6 +71,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Push implements AutoCloseable {
     private final SharedTrees trees;
+    private final SnapshotTarget.Room room;
     private final PushRequest request;
     private final PushTarget target;
     private final Path source;
@@ -97,6 +98,7 @@ final class Push implements AutoCloseable {
     Push(
             SharedTrees trees,
             FormerVersions formerVersions,
+            SnapshotTarget.Room room,
             PushRequest request,
             Path source,
             Optional<String> salt,
@@ -104,6 +106,7 @@ final class Push implements AutoCloseable {
             AgentListener listener)
             throws IOException {
         this.trees = trees;
+        this.room = room;
         this.request = request;
         this.target = request.target();
         this.source = source;
@@ -384,7 +387,7 @@ final class Push implements AutoCloseable {
     /** Scans the source, and copies it into the home. */
     private ScanResult scanWithSnapshot(ScanOptions options) throws IOException, InterruptedException {
         try (SnapshotBase base = options.rehash() ? null : SnapshotBase.open(trees, target.name(), source)) {
-            SnapshotTarget snapshot = flush.target(base == null ? SnapshotTarget.Base.NONE : base);
+            SnapshotTarget snapshot = flush.target(base == null ? SnapshotTarget.Base.NONE : base, room);
             ScanResult scan = TreeScanner.scanForPush(
                     source, options, folder.metadata(), previous, snapshot, progress.as("hashing and copying"));
             // A deferred flush needs a source to recover from, and must not replace a durable copy of the same tree.

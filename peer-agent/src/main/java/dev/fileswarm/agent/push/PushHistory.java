@@ -19,6 +19,9 @@ public interface PushHistory {
     void keepSuperseded(ArtifactId artifact, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException;
 
+    /** Frees old files for a snapshot, and fails if that needs the room of recent ones. */
+    void makeRoom(Path folder, long neededBytes) throws IOException;
+
     /** Records a version whose push was confirmed only after a crash or a lost answer. */
     void recovered(ArtifactVersion version, Path index);
 

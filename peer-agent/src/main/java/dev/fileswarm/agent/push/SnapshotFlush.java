@@ -42,8 +42,8 @@ final class SnapshotFlush {
     }
 
     /** Where the scan writes. */
-    SnapshotTarget target(SnapshotTarget.Base base) {
-        return new SnapshotTarget(folder.snapshot(), folder.snapshotIdentities(), base, writeback);
+    SnapshotTarget target(SnapshotTarget.Base base, SnapshotTarget.Room room) {
+        return new SnapshotTarget(folder.snapshot(), folder.snapshotIdentities(), base, writeback, room);
     }
 
     /** Waits for the disk, and removes the mark. */

@@ -181,7 +181,8 @@ public final class TreePublisher {
         Optional<String> salt = lookups.salt();
         try (KeyedLock.Held _ = folder.lock();
                 Checkout checkout = folder.open().orElse(null);
-                Push push = new Push(trees, formerVersions, request, folder.path(), salt, supervisor, listener)) {
+                Push push = new Push(
+                        trees, formerVersions, history::makeRoom, request, folder.path(), salt, supervisor, listener)) {
             ScanResult scan = push.scan(checkout == null ? listing : checkout.carryInto(listing), checkout, isDryRun);
             try (ScannedFolder scanned =
                     new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {

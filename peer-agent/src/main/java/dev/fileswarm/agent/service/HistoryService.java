@@ -45,7 +45,7 @@ public interface HistoryService {
     /** Returns the files that are missing from a working copy of a whole artifact, by path. */
     List<DeletedFile> deletedFiles(FolderStatus folder) throws AgentException, IOException;
 
-    /** Writes the last states of some of those into it. */
+    /** Writes the last states of some of those into it. A folder stands for the deleted files and empty folders in it. */
     FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 

@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,18 +70,17 @@ record Deletions(List<Integer> files, long sinceMillis) {
     /**
      * Says why dropping these files, which this object counts already, needs a person's confirmation.
      *
+     * @param budgetBytes the least that history is expected to keep for longer than a day
      * @param where such as "on every machine"
      */
-    Optional<String> objectionTo(List<TreeEntry.File> dropped, Intake history, String where) {
+    Optional<String> objectionTo(List<TreeEntry.File> dropped, long budgetBytes, String where) {
         if (dropped.isEmpty()) return Optional.empty();
         if (files.size() > MAX_FILES)
             return Optional.of("would delete " + Count.of(dropped.size(), "file") + " " + where + ", and over "
                     + MAX_FILES + " within an hour");
-        boolean fits = dropped.stream().allMatch(file -> history.admits(file.sizeBytes()))
-                && dropped.stream().mapToLong(TreeEntry.File::sizeBytes).sum() <= history.maxTotalBytes();
-        if (fits) return Optional.empty();
+        if (dropped.stream().mapToLong(TreeEntry.File::sizeBytes).sum() <= budgetBytes) return Optional.empty();
         TreeEntry.File largest = Collections.max(dropped, Comparator.comparingLong(TreeEntry.File::sizeBytes));
-        return Optional.of(
-                "would delete more than history can keep " + where + ", such as " + TreePaths.quote(largest.path()));
+        return Optional.of("would delete more " + where + " than history is sure to keep beyond a day, such as "
+                + TreePaths.quote(largest.path()));
     }
 }

@@ -7,7 +7,6 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.folder.working.Ancestry;
-import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
@@ -56,14 +55,14 @@ record IncomingVersions(ArtifactVersion tag, List<ArtifactVersion> versions) {
 
     /** Fails if the changes delete too much without a confirmation, and otherwise returns the count that includes them. */
     Deletions admit(
-            Supplier<Stream<EntryPair>> changes, Deletions earlier, Intake history, WatchRecord.Settings settings)
+            Supplier<Stream<EntryPair>> changes, Deletions earlier, long budgetBytes, WatchRecord.Settings settings)
             throws AgentException {
         ArtifactVersion suspect = unchecked().orElseThrow();
         List<TreeEntry.File> dropped = Deletions.droppedBy(changes);
         Deletions counted = earlier.after(changes, dropped, System.currentTimeMillis());
         Optional<String> objection = tag.files() == 0 && !dropped.isEmpty()
                 ? Optional.of("would empty the folder")
-                : counted.objectionTo(dropped, history, "on this machine");
+                : counted.objectionTo(dropped, budgetBytes, "on this machine");
         if (objection.isEmpty()) return counted;
         throw ErrorCode.UNSAFE_PUSH.exception(
                 suspect.pushedBy() + " has pushed v" + suspect.number() + " without a sync, and the update "

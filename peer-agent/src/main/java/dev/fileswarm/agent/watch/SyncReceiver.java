@@ -83,6 +83,7 @@ final class SyncReceiver implements SyncedFolder.StateHolder {
         return cause != null
                 && (cause.is(ErrorCode.NO_SOURCE)
                         || cause.is(ErrorCode.FILE_EXISTS)
+                        || cause.is(ErrorCode.HISTORY_IN_THE_WAY)
                         || cause.is(ErrorCode.TRACKER_UNREACHABLE));
     }
 
@@ -234,6 +235,11 @@ final class SyncReceiver implements SyncedFolder.StateHolder {
                                             : "; your edits wait for about two minutes, and then go to the writers that are online")));
         if (failure.is(ErrorCode.FILE_EXISTS))
             return failure.reworded(failure.getMessage(), Advice.of("the sync goes on when they are closed"));
+        if (failure.is(ErrorCode.HISTORY_IN_THE_WAY))
+            return failure.reworded(
+                    failure.getMessage(),
+                    Advice.of("the sync goes on when there is room; to let history give way now: ")
+                            .command(settings.updateCommand() + " --allow history"));
         if (failure.kind() == AgentException.Kind.NOT_FOUND && !failure.is(ErrorCode.FILE_NOT_FOUND))
             return failure.reworded(
                     settings.target() + " has been removed, or is no longer shared with this machine",

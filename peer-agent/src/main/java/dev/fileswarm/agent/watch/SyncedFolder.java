@@ -11,7 +11,6 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.working.Ancestry;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
-import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
@@ -136,7 +135,7 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
             return incoming.admit(
                     () -> folder.base().changesIn(next),
                     earlier,
-                    new Intake(sync().history(), settings.artifact()),
+                    sync().history().minBudgetBytes(),
                     settings);
         }
     }

@@ -17,7 +17,6 @@ import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
-import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -227,7 +226,7 @@ final class WatchedPush implements PushSupervisor {
         List<TreeEntry.File> dropped = Deletions.droppedBy(own);
         deletions = sync.pushed().after(own, dropped, System.currentTimeMillis());
         deletions
-                .objectionTo(dropped, new Intake(parts.sync().history(), settings.artifact()), "on every machine")
+                .objectionTo(dropped, parts.sync().history().minBudgetBytes(), "on every machine")
                 .ifPresent(objection -> review.add(Kind.DELETION, "it " + objection, Advice.NONE));
         if (readiness.confirms()) deletions = Deletions.NONE;
     }

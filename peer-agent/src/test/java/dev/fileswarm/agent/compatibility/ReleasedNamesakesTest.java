@@ -2,12 +2,14 @@ package dev.fileswarm.agent.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.history.store.FolderMigration;
+import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Pin;
@@ -64,7 +66,7 @@ class ReleasedNamesakesTest {
 
     private void open() throws IOException {
         FolderMigration.run(home);
-        store = new HistoryStore(home, HistoryStore.DEFAULT_BYTES, DiskRoom.withoutReserve(), () -> now, () -> pins);
+        store = new HistoryStore(home, HistorySize.DEFAULT, DiskRoom.withoutReserve(), () -> now, () -> pins);
     }
 
     /** Returns each version with the paths in its rebuilt index, and then each kept file with its text. */
@@ -169,7 +171,8 @@ class ReleasedNamesakesTest {
     }
 
     private Path folderOf(ArtifactId artifact) {
-        return store.fileOf(artifact, ContentId.parse("1".repeat(64) + "-4")).getParent();
+        return assertDoesNotThrow(() -> store.fileOf(artifact, ContentId.parse("1".repeat(64) + "-4")))
+                .getParent();
     }
 
     @Test

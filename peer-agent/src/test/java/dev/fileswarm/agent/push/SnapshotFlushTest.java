@@ -31,7 +31,7 @@ class SnapshotFlushTest {
         Files.writeString(source.resolve("weights"), "new");
         folder = ServedCopyFolder.create(store, /* isPrivate= */ false);
         flush = new SnapshotFlush(folder);
-        SnapshotTarget target = flush.target(SnapshotTarget.Base.NONE);
+        SnapshotTarget target = flush.target(SnapshotTarget.Base.NONE, (_, _) -> {});
         TreeScanner.scanForPush(source, ScanOptions.DEFAULT, folder.metadata(), null, target, HashProgress.NONE);
         folder.markUnflushed();
     }

@@ -11,9 +11,10 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.folder.served.ServedCopy;
 import dev.fileswarm.agent.folder.served.StoredTrees;
-import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -25,13 +26,18 @@ import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.history.ConflictSide;
+import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import java.io.File;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -222,9 +228,69 @@ class SyncTest extends SyncFixture {
     }
 
     @Test
-    void a_rollback_keeps_a_file_that_is_too_large_for_history() throws Exception {
+    void a_large_file_that_is_emptied_comes_back_from_the_colleagues_history() throws Exception {
+        share(List.of("ben"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        long sizeBytes = 270 << 20;
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(folder.resolve("film").toFile(), "rw")) {
+            sparse.write(7);
+            sparse.setLength(sizeBytes);
+        }
+        Files.move(folder.resolve("film"), docs.resolve("film"));
+        File bens = folderOf("ben").resolve("film").toFile();
+        await().atMost(Duration.ofSeconds(60)).until(() -> bens.length() == sizeBytes);
+        Files.write(docs.resolve("film"), new byte[0]);
+        await().until(() -> bens.length() == 0
+                && statusOf("ben").state() == State.CURRENT
+                && statusOf("ben").version() == 3);
+
+        HistoryService history = agents.agent("ben").history();
+        PathRevision film = history.revisions(Reference.parse(DOCS), "film").stream()
+                .filter(revision -> revision.restorable() && revision.size() == sizeBytes)
+                .findFirst()
+                .orElseThrow();
+        FetchRequest request = FetchRequest.whole(ContentId.parse(film.content()), folderOf("ben"), "film");
+        history.restore(request.with(request.destination().forced(), request.options()), NOBODY);
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> docs.resolve("film").toFile().length() == sizeBytes);
+        assertThat(Files.mismatch(docs.resolve("film"), bens.toPath())).isEqualTo(-1);
+    }
+
+    @Test
+    void an_update_that_needs_the_room_of_recent_files_waits_until_there_is_room() throws Exception {
+        share(List.of("ben"), List.of());
+        Path bens = Files.createDirectories(folderOf("ben"));
+        try (SmallDisk _ = SmallDisk.mount(bens, 60 << 10)) {
+            trees("ben").sync(joining("ben", false), NOBODY);
+            Path other = bens.resolve(".other.00000000.part"); // takes room, and is not synced
+            Files.write(other, new byte[16 << 20]);
+            for (int seed = 1; seed <= 3; seed++) {
+                Path film = Files.write(folder.resolve("film"), TestTree.randomBytes(seed, 17 << 20));
+                Files.move(film, docs.resolve("film"), StandardCopyOption.REPLACE_EXISTING);
+                long version = seed + 1L;
+                if (seed < 3) await().until(() -> statusOf("ben").version() == version);
+            }
+
+            WatchStatus waiting = await().until(
+                            () -> statusOf("ben"),
+                            status -> String.valueOf(status.problem()).contains("history gives up"));
+            assertThat(waiting.state()).isEqualTo(State.WAITING);
+            assertThat(waiting.toString()).contains("--allow history");
+
+            Files.delete(other);
+            await().until(() -> statusOf("ben").version() == 4);
+            assertThat(Files.mismatch(bens.resolve("film"), docs.resolve("film")))
+                    .isEqualTo(-1);
+            agents.stop("ben");
+        }
+    }
+
+    @Test
+    void a_rollback_moves_a_large_file_to_history() throws Exception {
         share(List.of(), List.of());
-        long sizeBytes = HistoryStore.DEFAULT_BYTES / 8 + 1;
+        long sizeBytes = (256 << 20) + 1;
         try (RandomAccessFile sparse =
                 new RandomAccessFile(folder.resolve("film").toFile(), "rw")) {
             sparse.setLength(sizeBytes);
@@ -235,8 +301,9 @@ class SyncTest extends SyncFixture {
         anna().tag(Reference.parse(DOCS + ":v1"), Reference.Tag.LATEST, false);
 
         awaitVersion(1, State.CURRENT);
-        assertThat(docs.resolve("film.mp4")).doesNotExist();
-        assertThat(docs.resolve("film (conflict, anna).mp4")).hasSize(sizeBytes);
+        assertThat(docs.toFile().list()).noneMatch(name -> name.startsWith("film"));
+        assertThat(agents.agent("anna").history().revisions(Reference.parse(DOCS), "film.mp4"))
+                .anyMatch(revision -> revision.restorable() && revision.size() == sizeBytes);
     }
 
     @Test

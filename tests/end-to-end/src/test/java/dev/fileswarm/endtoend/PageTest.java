@@ -115,6 +115,40 @@ class PageTest {
         }
     }
 
+    @Test
+    void an_update_asks_before_it_takes_the_room_of_recent_files() throws Exception {
+        Browser.require();
+        Path disk = Files.createDirectory(folder.resolve("disk"));
+        TroubledFilesTest.mount(disk, "size=44m");
+        try (Network own = Network.start(folder);
+                Browser started = Browser.start(folder.resolve("browser"))) {
+            browser = started;
+            pete = own.home("pete");
+            own.peer("pete");
+            own.peer("paula");
+            Path film = null;
+            for (int version = 1; version <= 3; version++) {
+                film = own.file("films/film", 17 << 20, version);
+                own.home("paula").run("push", film.getParent().toString()).expect(0);
+                if (version < 3)
+                    pete.run("get", "paula/films", "--into", disk.toString()).expect(0);
+            }
+            browser.open(pete.run("page", "--no-browser").expect(0).out().strip());
+
+            browser.click("nav a", "Sharing");
+            browser.click("button", "Update");
+            browser.click("dialog button", "Update");
+            browser.await("dialog", "paula/films/film");
+            assertThat(Files.mismatch(disk.resolve("films/film"), film)).isNotNegative();
+            browser.click("dialog button", "Give them up");
+
+            browser.await("dialog", "Updated to paula/films:v3");
+            assertThat(Files.mismatch(disk.resolve("films/film"), film)).isNegative();
+        } finally {
+            TroubledFilesTest.run("umount", "-l", disk.toString());
+        }
+    }
+
     private void pushUnderFolderName() throws IOException {
         browser.click("nav a", "Sharing");
         assertThat(proposedName(network.folder(".Plan: 50%"))).isEqualTo("Plan_ 50_");

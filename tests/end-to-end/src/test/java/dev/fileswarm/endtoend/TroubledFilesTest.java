@@ -163,13 +163,13 @@ class TroubledFilesTest {
         }
     }
 
-    private static void mount(Path folder, String options) throws Exception {
+    static void mount(Path folder, String options) throws Exception {
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", options, "tmpfs", folder.toString()),
                 "skipped: mounting a small tmpfs needs root on Linux");
     }
 
-    private static boolean run(String... command) throws InterruptedException {
+    static boolean run(String... command) throws InterruptedException {
         try {
             return new ProcessBuilder(command).start().waitFor() == 0;
         } catch (IOException e) {

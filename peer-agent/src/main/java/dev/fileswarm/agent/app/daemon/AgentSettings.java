@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.bucket.archive.BucketSettings;
 import dev.fileswarm.agent.content.store.DiskRoom;
+import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.subscription.FolderSettings;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  * @param subscriptions those that the settings define
  * @param room keeps the reserved space free; all writers of the agent share it
  * @param pushCacheBytes the space for the caches of all folders that are pushed in place
- * @param historyBytes the space for superseded files
+ * @param historySize the space for superseded files
  * @param streamCacheBytes the space for the streams of one content
  * @param software name and version, told to other peers
  */
@@ -46,7 +47,7 @@ public record AgentSettings(
         FolderSettings folders,
         DiskRoom room,
         long pushCacheBytes,
-        long historyBytes,
+        HistorySize historySize,
         BucketSettings buckets,
         long streamCacheBytes,
         String software) {

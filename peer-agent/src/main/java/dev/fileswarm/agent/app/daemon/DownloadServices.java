@@ -30,6 +30,7 @@ import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.folder.served.TreeRemover;
 import dev.fileswarm.agent.folder.served.TreeSeeder;
 import dev.fileswarm.agent.history.HistoryRecorder;
+import dev.fileswarm.agent.history.HistoryRoom;
 import dev.fileswarm.agent.history.Recoveries;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
 import dev.fileswarm.agent.history.link.GuestLinkSubjects;
@@ -105,7 +106,7 @@ record DownloadServices(
         HistoryRecorder recorder = new HistoryRecorder(
                 new HistoryStore(
                         settings.file(HomeFile.STORE),
-                        settings.historyBytes(),
+                        settings.historySize(),
                         settings.room(),
                         InstantSource.system(),
                         links::pins),
@@ -142,17 +143,11 @@ record DownloadServices(
         StreamDownloads streams = new StreamDownloads(
                 readers, indexes, lostVersions, held.workingCopies().privateStreams(), restorer);
 
-        TreeFetcher fetcher =
-                new TreeFetcher(unfinished, transfers, indexes, held, settings.room(), recorder.store()::giveWay);
+        TreeFetcher fetcher = new TreeFetcher(
+                unfinished, transfers, indexes, held, settings.room(), new HistoryRoom(recorder.store()));
         Function<FetchRequest, JobTarget> targets = request -> request instanceof FetchRequest.Tree tree
                 ? new TreeTarget(tree, indexes, held, fetcher, seeder, restorer, lostVersions)
-                : new FileTarget(
-                        request,
-                        unfinished,
-                        transfers,
-                        settings.room(),
-                        recorder.store()::giveWay,
-                        held::requireNoPrivateBase);
+                : new FileTarget(request, unfinished, transfers, settings.room(), recorder, held::requireNoPrivateBase);
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
         JobManager jobs = opened.add(new JobManager(
                 storage.catalogue(), targets, formerFiles, unfinished, line, storage.shares()::seeded, log::say));

@@ -49,9 +49,14 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
      *
      * @param version the one that its preview has shown; null for that of its tag
      * @param keepBoth whether the user's conflicting files get other names; otherwise a conflict fails
+     * @param takesHistory true if history may give up its recent files for it
      */
     record Update(
-            String path, ArtifactId artifact, @Nullable Long version, boolean keepBoth) {
+            String path,
+            ArtifactId artifact,
+            @Nullable Long version,
+            boolean keepBoth,
+            @Nullable Boolean takesHistory) {
         Update {
             Objects.requireNonNull(path);
             Objects.requireNonNull(artifact);
@@ -126,6 +131,7 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
         FetchTarget target = new FetchTarget(
                 Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), /* force= */ false);
         if (update.keepBoth()) target = target.keepingBoth(agent.status().name());
+        if (Objects.requireNonNullElse(update.takesHistory(), false)) target = target.takingHistory();
         List<FetchRequest.Tree> requests = new ArrayList<>();
         for (FolderStatus.Part part : folder.parts()) {
             TreeRequest tree = TreeRequest.of(version, part.include(), part.exclude(), /* outsideLinks= */ false)

@@ -23,6 +23,9 @@ public final class OwnFiles {
     /** Starts the name of a key that is being written, or that was set aside. */
     private static final String KEY_COPY_PREFIX = HomeFile.KEY.relativePath() + ".";
 
+    /** Starts the name of a folder in which history keeps files on another disk than the home's. */
+    public static final String SHELF_PREFIX = ".fileswarm-history.";
+
     private OwnFiles() {}
 
     /** Whether the path is one of them, or lies below one. */
@@ -35,7 +38,8 @@ public final class OwnFiles {
     public static boolean isOne(Path path) {
         String text = path.toString(); // several times faster than getFileName, and a scan asks for every entry
         String name = text.substring(text.lastIndexOf(File.separatorChar) + 1);
-        return (isNameInHome(name) && isHome(path.resolveSibling("")))
+        return name.startsWith(SHELF_PREFIX)
+                || (isNameInHome(name) && isHome(path.resolveSibling("")))
                 || (OF_TRACKER.contains(name) && isTrackerFolder(path.resolveSibling("")));
     }
 

@@ -23,7 +23,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.download.stream.StreamReaders;
 import dev.fileswarm.agent.folder.served.CacheBudget;
-import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.offer.SessionKeeper;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transport.FileModes;
@@ -120,7 +120,7 @@ public final class OwnAgent {
                 DiskSettings.folders(config, invocation.surroundings().userHome()),
                 DiskSettings.reservedSpace(config),
                 invocation.isJob() ? 0 : size(config, "push-cache-size", CacheBudget.DEFAULT_BYTES),
-                invocation.isJob() ? 0 : size(config, "history-size", HistoryStore.DEFAULT_BYTES),
+                invocation.isJob() ? HistorySize.OFF : historySize(config),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 size(config, "stream-cache-size", StreamReaders.DEFAULT_CACHE_BYTES),
                 "fileswarm " + Program.version());
@@ -143,6 +143,11 @@ public final class OwnAgent {
         return config.text(key)
                 .map(text -> Sizes.parse(text, config.locate(key)))
                 .orElse(defaultBytes);
+    }
+
+    private static HistorySize historySize(Config config) {
+        String key = "history-size";
+        return config.text(key).isEmpty() ? HistorySize.DEFAULT : HistorySize.of(size(config, key, 0));
     }
 
     private static long bucketCacheBytes(Config config) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>An agent has one instance, which keeps the setting {@code reserved-space} free on every disk. A download {@linkplain #claim claims}
  * the bytes that it has yet to write, and is refused if they do not fit beside the reserved space and the other claims. Without the
- * setting, claims are not counted. Caches, history and guests' uploads take only what is {@linkplain #spareBytes spare} after that.
+ * setting, claims are not counted. Caches, history's copies and guests' uploads take only what is {@linkplain #spareBytes spare} after that.
  * Each cache keeps its own size limit and evicts by itself. The static methods ignore the setting, and serve reports and the writers
  * that it does not limit, such as snapshots and imports.
  *
@@ -96,14 +96,14 @@ public final class DiskRoom {
      * @param storedBytes how much of the disk the cache takes now
      */
     public long cacheLimit(Path folder, long storedBytes) throws IOException {
-        long limitBytes = lessHeadroom(folder, storedBytes + spareBytes(folder));
+        long limitBytes = lessHeadroom(storedBytes + spareBytes(folder), headroomBytes(folder));
         if (limitBytes >= WORKING_BYTES) return limitBytes;
-        return Math.min(WORKING_BYTES, lessHeadroom(folder, storedBytes + freeBytes(folder)));
+        return Math.min(WORKING_BYTES, lessHeadroom(storedBytes + freeBytes(folder), headroomBytes(folder)));
     }
 
     /** On a disk that other data has nearly filled, a cache still gets half of the rest. */
-    private static long lessHeadroom(Path folder, long availableBytes) throws IOException {
-        return availableBytes - Math.min(headroomBytes(folder), availableBytes / 2);
+    public static long lessHeadroom(long availableBytes, long headroomBytes) {
+        return availableBytes - Math.min(headroomBytes, availableBytes / 2);
     }
 
     /** Returns what caches leave free for other writers: a tenth of the disk, and at most 1 GiB. */
@@ -135,7 +135,8 @@ public final class DiskRoom {
                 "free some space, or choose another folder");
     }
 
-    private static long totalBytes(Path path) throws IOException {
+    /** Returns 0 if the file system does not tell. */
+    public static long totalBytes(Path path) throws IOException {
         long totalBytes = path.toFile().getTotalSpace();
         // File also answers 0 for a path that it cannot reach. This call then throws the reason.
         if (totalBytes == 0) Files.readAttributes(path, BasicFileAttributes.class);

@@ -3,8 +3,10 @@ package dev.fileswarm.agent.content.store;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.disk.Syncer;
 import dev.fileswarm.agent.platform.files.FileAccess;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +46,11 @@ public final class DurableFiles {
 
     /** Replaces a file's text. Until its folder is synced, a power cut may bring back an earlier text, whole. */
     public static void writeRevertible(Path file, String text) throws IOException {
+        writeRevertible(file, List.of(text));
+    }
+
+    /** The same for a long text that comes in pieces. */
+    public static void writeRevertible(Path file, Iterable<String> text) throws IOException {
         createFolder(folderOf(file));
         replace(file, text, /* syncsText= */ true);
     }
@@ -50,7 +58,7 @@ public final class DurableFiles {
     /** Replaces a file's text without any sync. Until the file is synced, a power cut may leave it empty. */
     public static void writeUnsynced(Path file, String text) throws IOException {
         PrivateFiles.createFolder(folderOf(file));
-        replace(file, text, /* syncsText= */ false);
+        replace(file, List.of(text), /* syncsText= */ false);
     }
 
     /** Renames a synced file or a link in one step, over any file of that name, and returns when the disk has the new name. */
@@ -83,7 +91,7 @@ public final class DurableFiles {
         Syncer.current().syncFolder(folder);
     }
 
-    private static void replace(Path file, String text, boolean syncsText) throws IOException {
+    private static void replace(Path file, Iterable<String> text, boolean syncsText) throws IOException {
         try {
             try {
                 replaceOnce(file, text, syncsText);
@@ -98,7 +106,7 @@ public final class DurableFiles {
         }
     }
 
-    private static void replaceOnce(Path file, String text, boolean syncsText) throws IOException {
+    private static void replaceOnce(Path file, Iterable<String> text, boolean syncsText) throws IOException {
         Path temporary = Files.createTempFile(
                 folderOf(file),
                 "." + file.getFileName(),
@@ -107,8 +115,9 @@ public final class DurableFiles {
         try {
             FileAccess.current().keepPrivate(temporary);
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-                while (bytes.hasRemaining()) channel.write(bytes);
+                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
+                for (String piece : text) out.write(piece.getBytes(StandardCharsets.UTF_8));
+                out.flush();
                 if (syncsText) channel.force(/* metaData= */ true);
             }
             renameUnsynced(temporary, file);

@@ -59,4 +59,9 @@ public interface PartData extends Closeable {
      * @param replace whether to replace what has that name
      */
     void finish(Path target, boolean replace) throws IOException;
+
+    /** Like {@link #finish}, over what has that name. A single file gets there in the given way. */
+    default void finishOver(Path target, SteadyFile.Renaming replacing) throws IOException {
+        finish(target, /* replace= */ true);
+    }
 }

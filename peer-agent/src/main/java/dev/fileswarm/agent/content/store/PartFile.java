@@ -38,6 +38,8 @@ public final class PartFile implements AutoCloseable {
     private final PartFlusher flusher;
     private final boolean isBlank;
 
+    private volatile SteadyFile.Renaming replacing = Permissions::replaceKeeping;
+
     /** Held while the file is opened, finished or closed; taken before all other locks. */
     private final Object stateLock = new Object();
 
@@ -430,6 +432,11 @@ public final class PartFile implements AutoCloseable {
         return finish(force, ChunkSet.all(content.layout().chunkCount()));
     }
 
+    /** Sets how {@link #finish} replaces an existing file. */
+    public void replaceBy(SteadyFile.Renaming renaming) {
+        replacing = renaming;
+    }
+
     /** As {@link #finish(boolean)}, for data whose final form needs only some of the chunks. */
     public Path finish(boolean force, ChunkSet needed) throws StoreException {
         synchronized (stateLock) {
@@ -439,7 +446,8 @@ public final class PartFile implements AutoCloseable {
                 throw new IllegalStateException("only " + held() + " are there, so it is not finished");
             try {
                 flusher.requireHealthy();
-                file.finish(names.target(), force);
+                if (force) file.finishOver(names.target(), replacing);
+                else file.finish(names.target(), /* replace= */ false);
                 state = State.FINISHED;
                 flusher.stop();
                 DurableFiles.syncFolder(names.target().getParent());

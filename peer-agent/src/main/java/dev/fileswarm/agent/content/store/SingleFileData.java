@@ -46,13 +46,18 @@ record SingleFileData(Path path, SteadyFile file, Writeback writeback) implement
 
     @Override
     public void finish(Path target, boolean replace) throws IOException {
+        finishOver(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
+    }
+
+    @Override
+    public void finishOver(Path target, SteadyFile.Renaming replacing) throws IOException {
         writeback.await();
         Disk.current().makeDense(path);
         // It may have been kept private for a file that has been deleted since.
         if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))
             FileAccess.current().inheritFromFolder(path);
         file.force(true);
-        file.rename(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
+        file.rename(target, replacing);
     }
 
     @Override

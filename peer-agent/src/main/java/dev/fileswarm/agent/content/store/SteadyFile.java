@@ -173,7 +173,7 @@ public final class SteadyFile implements AutoCloseable {
     }
 
     /** Gives a file another name. */
-    interface Renaming {
+    public interface Renaming {
         void rename(Path from, Path to) throws IOException;
     }
 

@@ -17,6 +17,9 @@ import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.download.transfer.JobTarget;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.history.HistoryRecorder;
+import dev.fileswarm.agent.history.HistoryRoom;
+import dev.fileswarm.agent.history.OverwrittenFile;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -38,7 +41,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -66,7 +68,7 @@ public final class FileTarget implements JobTarget {
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final DiskRoom room;
-    private final ObjLongConsumer<Path> makeRoom;
+    private final HistoryRecorder history;
     private final PrivacyCheck privacy;
 
     public FileTarget(
@@ -74,13 +76,13 @@ public final class FileTarget implements JobTarget {
             UnfinishedFiles unfinished,
             Transfers transfers,
             DiskRoom room,
-            ObjLongConsumer<Path> makeRoom,
+            HistoryRecorder history,
             PrivacyCheck privacy) {
         this.request = request;
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.room = room;
-        this.makeRoom = makeRoom;
+        this.history = history;
         this.privacy = privacy;
     }
 
@@ -103,6 +105,7 @@ public final class FileTarget implements JobTarget {
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         privacy.requireNoPrivateBase(request);
+        if (request.destination().force()) history.recover(request.target(), listener);
         ChunkLayout layout = request.contentId().layout();
         try (Library.Registration _ =
                 transfers.reserve(request, layout.lengthOf(Plans.wanted(request)), layout.sizeBytes(), job, listener)) {
@@ -168,9 +171,9 @@ public final class FileTarget implements JobTarget {
 
     private JobResult transfer(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        makeRoom.accept(
-                request.folderPath(),
-                request.contentId().layout().lengthOf(Plans.wanted(request)) - unfinished.receivedBytes(request));
+        long neededBytes =
+                request.contentId().layout().lengthOf(Plans.wanted(request)) - unfinished.receivedBytes(request);
+        new HistoryRoom(history.store()).make(request, neededBytes, null);
         PartFile part =
                 unfinished.open(request, PartOpener.ofFile(request), job.isAwaited(), job.cancellable(listener));
         try (DiskRoom.Claim _ =
@@ -194,7 +197,11 @@ public final class FileTarget implements JobTarget {
             DownloadTarget end = force && request.options().pauseAtPercent() != null
                     ? new DownloadTarget.InPlace()
                     : new DownloadTarget.ToFile(force);
-            DownloadSummary summary = new DeltaTransfer(transfers, part, job, listener).run(plan, aligner, end);
+            DownloadSummary summary;
+            try (OverwrittenFile former = new OverwrittenFile(history, request.contentId(), listener)) {
+                part.replaceBy(former::replace);
+                summary = new DeltaTransfer(transfers, part, job, listener).run(plan, aligner, end);
+            }
             FetchReport report = FetchReports.of(part, summary, foundBytes);
             boolean isFinished = summary.end() instanceof DownloadEnd.Finished;
             if (isFinished) unfinished.finished(part, request.fileName());

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.LeasedCopy;
 import dev.fileswarm.agent.folder.served.MetadataSource;
 import dev.fileswarm.agent.folder.served.PatchFile;
+import dev.fileswarm.agent.history.HistoryRoom;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -27,13 +28,11 @@ import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -54,7 +53,7 @@ public final class TreeFetcher {
     private final TreeIndexes indexes;
     private final HeldTrees heldTrees;
     private final DiskRoom room;
-    private final ObjLongConsumer<Path> makeRoom;
+    private final HistoryRoom history;
 
     public TreeFetcher(
             UnfinishedFiles unfinished,
@@ -62,14 +61,14 @@ public final class TreeFetcher {
             TreeIndexes indexes,
             HeldTrees heldTrees,
             DiskRoom room,
-            ObjLongConsumer<Path> makeRoom) {
+            HistoryRoom history) {
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.library = transfers.library();
         this.indexes = indexes;
         this.heldTrees = heldTrees;
         this.room = room;
-        this.makeRoom = makeRoom;
+        this.history = history;
     }
 
     /** Waits for other downloads of the body, if the update wants most of it. */
@@ -107,7 +106,7 @@ public final class TreeFetcher {
         boolean isToPause = request.options().pauseAtPercent() != null;
         HashingEvents hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
         ChunkSet needed = update.untouched().neededChunks(update.filter(), index);
-        makeRoom.accept(request.folderPath(), update.written().bytesOf(index) - unfinished.receivedBytes(request));
+        history.make(request, update.written().bytesOf(index) - unfinished.receivedBytes(request), update.plan());
         PartFile part = unfinished.open(
                 request, new StagingOpener(request, indexes, update), job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();

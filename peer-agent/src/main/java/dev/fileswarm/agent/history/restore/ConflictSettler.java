@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -59,34 +58,39 @@ record ConflictSettler(HistoryRecorder recorder) {
                         _ -> file, FolderComparer.Identities.NONE, FolderComparer.Hasher.reporting(HashProgress.NONE))
                 .peek(new EntryPair(any, any));
         if (!found.exists()) return;
-        if (!found.isFile() || !keep(folder, path, found))
+        ContentId content =
+                found.isFile() && recorder.store().isOn() ? found.content().orElse(null) : null;
+        FileUsage usage = FileUsage.current();
+        usage.expect(Stream.of(file));
+        boolean isIdle = ExtraFiles.isIdle(found, usage);
+        if (isIdle && (content == null || !keep(folder, path, found, content)))
             throw ErrorCode.FILE_REFUSED.exception(
                     "history cannot keep " + TreePaths.quote(path) + ", so it has not been removed",
                     "keep both, or delete it yourself");
-        FileUsage usage = FileUsage.current();
-        usage.expect(Stream.of(file));
-        if (!ExtraFiles.deleteIfIdle(found, usage))
+        if (!isIdle || !ExtraFiles.deleteIfIdle(found, usage))
             throw ErrorCode.FILE_EXISTS.exception(
                     "a program may be writing " + TreePaths.quote(path), "close it, and choose again");
     }
 
-    private boolean keep(FolderStatus folder, String path, DiskEntry found) throws IOException, InterruptedException {
-        Intake intake = new Intake(recorder.store(), folder.artifact());
-        ContentId content = recorder.store().isOn()
-                        && intake.admits(found.status().identity().sizeBytes())
-                ? found.content().orElse(null)
-                : null;
-        if (content == null) return false;
+    private boolean keep(FolderStatus folder, String path, DiskEntry found, ContentId content)
+            throws IOException, InterruptedException {
         String inArtifact = TreePaths.child(folder.parts().getLast().path(), path);
         Modes.Builder modes = new Modes.Builder();
         modes.add(inArtifact, found.status());
-        intake.add(
+        Intake intake = new Intake(
+                recorder.store(),
+                new Intake.Origin(
+                        folder.artifact(),
+                        folder.parts().getLast().version(),
+                        folder.isPrivate(),
+                        modes.build(/* isTypical= */ false),
+                        Path.of(folder.path())));
+        intake.addLeaving(
                 new TreeEntry.File(inArtifact, found.status().isExecutable(), content, 0, 0),
                 KeptFile.Reason.DISCARDED,
-                null,
-                target -> FileBytes.extract(Stream.of(FileBytes.of(found.path())), content, target));
-        return !intake.commit(
-                        folder.parts().getLast().version(), folder.isPrivate(), modes.build(/* isTypical= */ false))
-                .isEmpty();
+                found.path(),
+                found.status().identity(),
+                /* isIdle= */ true);
+        return intake.finish().refused().isEmpty();
     }
 }

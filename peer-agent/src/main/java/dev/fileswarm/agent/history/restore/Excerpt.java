@@ -25,8 +25,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,13 +77,13 @@ record Excerpt(
                 FormerModes.ofVersion(held.records(), tree.version()));
     }
 
-    /** Files of any versions, in index order, seen from a path. */
+    /** Entries of any versions, in index order, seen from a path. */
     static Excerpt of(
-            HeldFiles held, Collection<TreeEntry.File> files, String root, boolean isPrivate, FormerModes modes)
+            HeldFiles held, Collection<? extends TreeEntry> entries, String root, boolean isPrivate, FormerModes modes)
             throws AgentException, IOException {
         TreeIndex view = open(root, held.artifact().latest(), file -> {
             try (ExcerptWriter out = new ExcerptWriter(file, /* isSingleFile= */ false)) {
-                for (TreeEntry.File entry : files) out.add(entry);
+                for (TreeEntry entry : entries) out.add(entry);
                 out.finish();
             }
         });
@@ -122,13 +124,21 @@ record Excerpt(
 
     void requireFiles(@Nullable UpdatePlan plan) throws AgentException {
         PathList.Builder paths = new PathList.Builder();
-        missing(plan).forEach(file -> paths.add(file.path()));
-        if (paths.build().count() > 0)
-            throw ErrorCode.NOT_IN_HISTORY.exception(
-                    "this machine's history lacks files of " + reference
-                            + ", for want of space or because of their age: "
-                            + paths.build().names(PathList.MAX_NOTED),
-                    "restore them on another machine that had that version, or leave them out with --exclude");
+        PathList.Builder evicted = new PathList.Builder();
+        missing(plan).forEach(file -> (held.wasEvicted(index.outer(file)) ? evicted : paths).add(file.path()));
+        List<String> lacks = new ArrayList<>();
+        if (evicted.build().count() > 0)
+            lacks.add(evicted.build().names(PathList.MAX_NOTED) + " (gone for want of room)");
+        if (paths.build().count() > 0) lacks.add(paths.build().names(PathList.MAX_NOTED));
+        if (lacks.isEmpty()) return;
+        List<Path> absent = paths.build().count() > 0 ? held.timeline().missingShelves() : List.of();
+        String remedy = absent.isEmpty()
+                ? ""
+                : "history has files in " + absent.getFirst()
+                        + ", which is missing: connect its disk, or move it back; or ";
+        throw ErrorCode.NOT_IN_HISTORY.exception(
+                "this machine's history lacks files of " + reference + ": " + String.join(", and ", lacks),
+                remedy + "restore them on another machine that had that version, or leave them out with --exclude");
     }
 
     /** The caller places and closes the result. */

@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
@@ -48,6 +47,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,11 +60,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files that a folder has besides those of the version that was just written into it. They are named, or removed on request.
  *
- * <p>What a push would leave out is not extra, and no link is followed. A file is removed only if history has just kept it, or if the enclosing
- * working copy has pushed or received it as it is. A file that a program is writing stays. Not thread-safe.
+ * <p>What a push would leave out is not extra, and no link is followed. A file is removed only if history has just kept it. If history is off,
+ * it is removed only if the enclosing working copy has pushed or received it as it is. A file that a program is writing stays. Not thread-safe.
  */
 final class ExtraFiles {
-    /** History takes no more files at once. Further ones count as unpublished, and stay. */
+    /** Bounds the memory. Further ones count as unpublished, and stay. */
     private static final int MAX_EXAMINED = 100_000;
 
     /**
@@ -225,23 +225,28 @@ final class ExtraFiles {
     private @Nullable Superseded remove(AgentListener listener) throws IOException, InterruptedException {
         ArtifactId artifact = request.tree().artifact();
         long version = copy == null || !recorder.store().isOn() ? 0 : recorder.recordBase(artifact, copy);
-        Map<String, String> kept = recorder.store().isOn() ? keep(version) : Map.of();
+        boolean isOn = recorder.store().isOn();
+        Map<Extra, ContentId> kept = new LinkedHashMap<>();
+        for (Extra extra : extras) {
+            if (isOn && extra.found().isFile()) extra.found().content().ifPresent(content -> kept.put(extra, content));
+        }
+        FileUsage usage = FileUsage.current(); // after the hashing, which may take long
+        usage.expect(extras.stream().map(extra -> extra.found().path()));
+        keep(kept, version, usage, listener);
         PathList.Builder removed = new PathList.Builder();
-        PathList.Builder notKept = new PathList.Builder();
         Map<String, String> discarded = new TreeMap<>();
         List<Extra> staying = new ArrayList<>();
-        FileUsage usage = FileUsage.current();
-        usage.expect(extras.stream().map(extra -> extra.found().path()));
         for (Extra extra : extras) {
-            String content = kept.get(pathInArtifact(extra));
-            if ((content == null && extra.published() == null) || !deleteIfIdle(extra.found(), usage)) {
+            ContentId content = kept.get(extra);
+            boolean isExpendable =
+                    extra.published() != null && !(isOn && extra.found().isFile());
+            if ((content == null && !isExpendable) || !deleteIfIdle(extra.found(), usage)) {
                 staying.add(extra);
                 continue;
             }
             removed.add(extra.path());
-            if (content == null && extra.found().isFile() && recorder.store().isOn()) notKept.add(extra.path());
             if (content != null && extra.published() == null && discarded.size() < PathList.MAX_PATHS)
-                discarded.put(extra.path(), content);
+                discarded.put(extra.path(), content.toString());
         }
         if (!staying.isEmpty()
                 && usage.isOpenForWriting(staying.getFirst().found().path()) == Answer.UNKNOWN)
@@ -251,35 +256,46 @@ final class ExtraFiles {
         extras.clear();
         extras.addAll(staying);
         for (Path folder : folders.reversed()) deleteIfEmpty(folder);
-        HistoryRecorder.warnOf(notKept.build(), listener);
         if (removed.build().count() == 0) return null;
         String former = copy == null || version == 0
                 ? null
                 : Stream.of(artifact + ":v" + version, copy.rootPath(), subfolder())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("/"));
-        return new Superseded(former, PathList.NONE, removed.build(), discarded, notKept.build(), PathList.NONE);
+        return new Superseded(former, PathList.NONE, removed.build(), discarded, PathList.NONE, PathList.NONE);
     }
 
-    /** Copies the files into history, and returns the content ids of those that it has taken, by their paths in the artifact. */
-    private Map<String, String> keep(long version) throws IOException, InterruptedException {
-        Intake intake = new Intake(recorder.store(), request.tree().artifact());
+    /** Gives files to history, and removes those from the map that it has not taken. */
+    private void keep(Map<Extra, ContentId> contents, long version, FileUsage usage, AgentListener listener)
+            throws IOException, InterruptedException {
         Modes.Builder modes = new Modes.Builder();
-        for (Extra extra : extras) {
+        for (Extra extra : List.copyOf(contents.keySet())) {
             DiskEntry found = extra.found();
-            if (!found.isFile() || !intake.admits(found.status().identity().sizeBytes())) continue;
-            ContentId content = found.content().orElse(null);
-            if (content == null) continue;
-            modes.add(pathInArtifact(extra), found.status());
-            intake.add(
-                    new TreeEntry.File(pathInArtifact(extra), found.status().isExecutable(), content, 0, 0),
-                    extra.published() == null ? KeptFile.Reason.DISCARDED : KeptFile.Reason.DELETED,
-                    null,
-                    file -> FileBytes.extract(Stream.of(FileBytes.of(found.path())), content, file));
+            if (Files.isWritable(found.path().resolveSibling("")) && isIdle(found, usage))
+                modes.add(pathInArtifact(extra), found.status());
+            else contents.remove(extra);
         }
         boolean isPrivate = request.tree().scope().isPrivate() || (copy != null && copy.hasPrivateFiles());
-        return intake.commit(version, isPrivate, modes.build(/* isTypical= */ false)).stream()
-                .collect(Collectors.toMap(KeptFile::path, KeptFile::content));
+        Intake intake = new Intake(
+                recorder.store(),
+                new Intake.Origin(
+                        request.tree().artifact(), version, isPrivate, modes.build(/* isTypical= */ false), root));
+        for (Map.Entry<Extra, ContentId> file : contents.entrySet()) {
+            Extra extra = file.getKey();
+            FileStatus status = extra.found().status();
+            intake.addLeaving(
+                    new TreeEntry.File(pathInArtifact(extra), status.isExecutable(), file.getValue(), 0, 0),
+                    extra.published() == null ? KeptFile.Reason.DISCARDED : KeptFile.Reason.DELETED,
+                    extra.found().path(),
+                    status.identity(),
+                    /* isIdle= */ true);
+        }
+        Map<Path, String> refused = intake.finish().refused();
+        refused.values().stream()
+                .findFirst()
+                .ifPresent(why -> listener.on(
+                        new AgentEvent.Warning("extra files stay, because history cannot take them: " + why)));
+        contents.keySet().removeIf(extra -> refused.containsKey(extra.found().path()));
     }
 
     private String pathInArtifact(Extra extra) {
@@ -288,15 +304,20 @@ final class ExtraFiles {
                 : copy.base().index().outerPath(TreePaths.child(subfolder(), extra.path()));
     }
 
-    /** Spares a file that has changed since it was examined, or that a program may be writing. Removing one name of a file changes the ctime of its others. */
-    static boolean deleteIfIdle(DiskEntry found, FileUsage usage) throws IOException {
+    /** False if a file has changed since it was examined, or a program may be writing it. Removing one name of a file changes the ctime of its others. */
+    static boolean isIdle(DiskEntry found, FileUsage usage) throws IOException {
         Path path = found.path();
         FileStatus now = FileStatus.ifExists(path);
-        if (now == null) return true;
-        if (!found.status().identity().withoutChangeTime().matches(now.identity())
-                || (found.isFile()
-                        && (usage.isOpenForWriting(path) != Answer.NO || usage.isMappedForWriting(path) != Answer.NO)))
-            return false;
+        return now != null
+                && found.status().identity().withoutChangeTime().matches(now.identity())
+                && (!found.isFile()
+                        || (usage.isOpenForWriting(path) == Answer.NO && usage.isMappedForWriting(path) == Answer.NO));
+    }
+
+    static boolean deleteIfIdle(DiskEntry found, FileUsage usage) throws IOException {
+        Path path = found.path();
+        if (FileStatus.ifExists(path) == null) return true;
+        if (!isIdle(found, usage)) return false;
         try {
             Disk.current().delete(path);
             return true;

@@ -57,8 +57,12 @@ record FormerModes(Modes modes, boolean isKnown) {
         return new FormerModes(new Modes(new Modes.Table(mode.get(), Map.of()), around.folders()), /* isKnown= */ true);
     }
 
-    /** The modes of files from various versions, and of the folders above them. */
-    static FormerModes ofDeleted(HistoryLog records, List<MissingFile> missing) {
+    /**
+     * The modes of files from various versions, and of the folders above them.
+     *
+     * @param emptyFolders each with its version
+     */
+    static FormerModes ofDeleted(HistoryLog records, List<MissingFile> missing, Map<String, Long> emptyFolders) {
         Map<Long, FormerModes> versions = new HashMap<>();
         Map<String, Integer> files = new HashMap<>();
         Map<String, Integer> folders = new HashMap<>();
@@ -67,12 +71,21 @@ record FormerModes(Modes modes, boolean isKnown) {
                     .modes();
             String path = deleted.file().path();
             files.put(path, modes.files().of(path));
-            for (String folder = TreePaths.parent(path); !folder.isEmpty(); folder = TreePaths.parent(folder))
-                folders.merge(folder, modes.folders().of(folder), FormerModes::both);
+            addFolders(TreePaths.parent(path), modes, folders);
         }
+        emptyFolders.forEach((path, version) -> addFolders(
+                path,
+                versions.computeIfAbsent(version, number -> ofVersion(records, number))
+                        .modes(),
+                folders));
         return new FormerModes(
                 new Modes(new Modes.Table(Modes.ALL, files), new Modes.Table(Modes.ALL, folders)),
                 !versions.containsValue(UNKNOWN));
+    }
+
+    private static void addFolders(String lowest, Modes modes, Map<String, Integer> folders) {
+        for (String folder = lowest; !folder.isEmpty(); folder = TreePaths.parent(folder))
+            folders.merge(folder, modes.folders().of(folder), FormerModes::both);
     }
 
     /**

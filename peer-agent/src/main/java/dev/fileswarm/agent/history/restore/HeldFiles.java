@@ -2,19 +2,17 @@ package dev.fileswarm.agent.history.restore;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.content.tree.compare.DiskEntry;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.folder.served.SharedTrees;
-import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.Timeline;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -26,14 +24,13 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the files of an artifact on this machine: in history, in the served copies, or in a working copy. Not thread-safe. */
 final class HeldFiles implements LocalBytes, Closeable {
-    /** Up to this size, a file of a working copy that was touched is hashed to see whether it is still there. */
-    private static final long MAX_HASHED_BYTES = 16 << 20;
-
     /** No cache holds a larger file. */
     private static final long MAX_VERIFIED_BYTES = 256 << 20;
 
@@ -41,10 +38,18 @@ final class HeldFiles implements LocalBytes, Closeable {
     private final Timeline timeline;
     private final PublishedBytes published;
     private final WorkingCopies workingCopies;
-    private @Nullable List<Checkout> checkouts;
+    private final Set<FileIdentity> verified;
+    private @Nullable List<CheckoutFiles> checkouts;
+    private @Nullable Predicate<String> evicted;
 
-    /** Uses only the copies of the scopes that history knows, so that its records tell whose bytes these can be. */
-    HeldFiles(HistoryStore store, SharedTrees trees, ArtifactId artifact) throws IOException {
+    /**
+     * Uses only the copies of the scopes that history knows, so that its records tell whose bytes these can be.
+     *
+     * @param verified the large kept files that have been read whole; this adds to it
+     */
+    HeldFiles(HistoryStore store, SharedTrees trees, ArtifactId artifact, Set<FileIdentity> verified)
+            throws IOException {
+        this.verified = verified;
         this.artifact = artifact;
         this.timeline = store.open(artifact);
         this.published = PublishedBytes.of(
@@ -76,6 +81,12 @@ final class HeldFiles implements LocalBytes, Closeable {
         return find(file).findAny().isPresent();
     }
 
+    /** Whether history has had no room for a file. */
+    boolean wasEvicted(TreeEntry.File file) {
+        if (evicted == null) evicted = records().evicted().contentsOf(_ -> true);
+        return evicted.test(file.content().toString());
+    }
+
     void write(TreeEntry.File file, Path target) throws AgentException, IOException {
         if (!extract(file, target)) throw damaged(file);
     }
@@ -92,10 +103,19 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** A place to read ranges from. A file too large to verify for each range is vouched for by its identity. */
     Optional<FileBytes> locate(TreeEntry.File file) throws IOException {
-        for (Iterator<FileBytes> places = find(file).iterator(); places.hasNext(); ) {
-            FileBytes place = places.next();
-            if ((file.sizeBytes() > MAX_VERIFIED_BYTES && !isKept(file)) || place.has(file.content()))
+        boolean isLarge = file.sizeBytes() > MAX_VERIFIED_BYTES;
+        FileIdentity kept = isLarge && isKept(file) ? FileIdentity.of(timeline.fileOf(file.content())) : null;
+        if (kept != null) {
+            FileBytes place = FileBytes.of(timeline.fileOf(file.content()));
+            if (verified.contains(kept) || place.has(file.content())) {
+                verified.add(kept);
                 return Optional.of(place);
+            }
+        }
+        for (Iterator<FileBytes> places = (kept == null ? find(file) : findOutside(file)).iterator();
+                places.hasNext(); ) {
+            FileBytes place = places.next();
+            if (isLarge || place.has(file.content())) return Optional.of(place);
         }
         return Optional.empty();
     }
@@ -120,27 +140,20 @@ final class HeldFiles implements LocalBytes, Closeable {
     @Override
     public Stream<FileBytes> find(TreeEntry.File file) {
         LocalBytes kept = _ -> isKept(file) ? Stream.of(FileBytes.of(timeline.fileOf(file.content()))) : Stream.empty();
-        return kept.or(published)
-                .or(_ -> checkouts().stream().flatMap(checkout -> findIn(checkout, file).stream()))
+        return kept.or(this::findOutside).find(file);
+    }
+
+    private Stream<FileBytes> findOutside(TreeEntry.File file) {
+        return published
+                .or(_ -> checkouts().stream().flatMap(checkout -> checkout.find(file)))
                 .find(file);
     }
 
-    private static Optional<FileBytes> findIn(Checkout checkout, TreeEntry.File wanted) {
-        TreeEntry.File file = checkout.base().index().findEqual(wanted).orElse(null);
-        if (file == null) return Optional.empty();
-        try {
-            DiskEntry found = checkout.base().comparerAt(checkout.path()).peek(new EntryPair(file, file));
-            FileBytes bytes = FileBytes.whileUnchanged(found.path());
-            boolean isThere = found.recorded() != null
-                    || (found.looksLike(file) && file.sizeBytes() <= MAX_HASHED_BYTES && bytes.has(file.content()));
-            return isThere ? Optional.of(bytes) : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    private List<Checkout> checkouts() {
-        if (checkouts == null) checkouts = workingCopies.openAll(artifact);
+    private List<CheckoutFiles> checkouts() {
+        if (checkouts == null)
+            checkouts = workingCopies.openAll(artifact).stream()
+                    .map(CheckoutFiles::new)
+                    .toList();
         return checkouts;
     }
 
@@ -148,7 +161,7 @@ final class HeldFiles implements LocalBytes, Closeable {
     public void close() throws IOException {
         try (timeline) {
             if (checkouts != null) {
-                for (Checkout checkout : checkouts) checkout.close();
+                for (CheckoutFiles checkout : checkouts) checkout.close();
             }
         }
     }

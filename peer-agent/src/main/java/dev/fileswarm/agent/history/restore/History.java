@@ -4,7 +4,6 @@ import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.store.Spellings;
-import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
@@ -37,9 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,7 +138,7 @@ public final class History implements HistoryService {
 
     @Override
     public PathRevision findFile(String idPrefix) throws AgentException, IOException {
-        return PathStates.describe(find(idPrefix).getValue(), /* isRestorable= */ true);
+        return PathStates.describe(find(idPrefix).getValue(), /* isRestorable= */ true, /* isOutOfRoom= */ false);
     }
 
     /** Returns the artifact and the file. */
@@ -154,11 +151,14 @@ public final class History implements HistoryService {
         if (byContent.size() > 1)
             throw ErrorCode.AMBIGUOUS.exception(
                     "several files in history have an id that starts with " + idPrefix, "give more digits");
-        return byContent.values().stream()
-                .findFirst()
-                .orElseThrow(() -> lacking(
-                        "a file with the id " + idPrefix,
-                        Advice.of("list a file's states: ").command("versions OWNER/NAME/PATH")));
+        if (!byContent.isEmpty()) return byContent.values().iterator().next();
+        boolean wasEvicted = false;
+        for (ArtifactId artifact : store.artifacts())
+            wasEvicted |= store.records(artifact).evicted().stream()
+                    .anyMatch(file -> file.content().startsWith(idPrefix));
+        throw lacking(
+                "a file with the id " + idPrefix + (wasEvicted ? ", which has gone for want of room" : ""),
+                Advice.of("list a file's states: ").command("versions OWNER/NAME/PATH"));
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class History implements HistoryService {
     @Override
     public List<DeletedFile> deletedFiles(FolderStatus folder) throws AgentException, IOException {
         try (HeldFiles held = restorer.open(folder.artifact())) {
-            return MissingFile.findIn(folder, held).stream()
+            return MissingFile.findIn(folder, held, _ -> true).stream()
                     .map(MissingFile::describe)
                     .toList();
         }
@@ -207,29 +207,17 @@ public final class History implements HistoryService {
     @Override
     public FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        try (HeldFiles held = restorer.open(folder.artifact())) {
-            Set<String> wanted = new TreeSet<>(paths);
-            List<MissingFile> missing = MissingFile.findIn(folder, held).stream()
-                    .filter(deleted -> wanted.contains(deleted.file().path()))
-                    .toList();
-            List<TreeEntry.File> files = missing.stream().map(MissingFile::file).toList();
-            files.forEach(file -> wanted.remove(file.path()));
-            if (!wanted.isEmpty())
-                throw lacking(
-                        "a deleted " + TreePaths.quote(wanted.iterator().next()),
-                        Advice.of("list the deleted files again"));
+        try (HeldFiles held = restorer.open(folder.artifact());
+                Excerpt excerpt = new DeletedPaths(held, folder, paths).excerpt(this::lacking)) {
             Path path = Path.of(folder.path());
-            try (Excerpt excerpt =
-                    Excerpt.of(held, files, "", folder.isPrivate(), FormerModes.ofDeleted(held.records(), missing))) {
-                return restorer.write(
-                        excerpt,
-                        FetchRequest.whole(
-                                excerpt.index().body(),
-                                Objects.requireNonNull(path.getParent()),
-                                path.getFileName().toString()),
-                        /* isFromHistory= */ true,
-                        listener);
-            }
+            return restorer.write(
+                    excerpt,
+                    FetchRequest.whole(
+                            excerpt.index().body(),
+                            Objects.requireNonNull(path.getParent()),
+                            path.getFileName().toString()),
+                    /* isFromHistory= */ true,
+                    listener);
         }
     }
 

@@ -28,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 record MissingFile(
         TreeEntry.File file, long version, @Nullable Instant time) {
-    /** Returns those that can be restored, in index order. A file that was renamed is not missing. */
-    static List<MissingFile> findIn(FolderStatus folder, HeldFiles held) {
+    /** Returns those among some paths that can be restored, in index order. A file that was renamed is not missing. */
+    static List<MissingFile> findIn(FolderStatus folder, HeldFiles held, Predicate<String> isWanted) {
         Path root = Path.of(folder.path());
         FolderStatus.Part part = folder.parts().getFirst();
         if (!part.path().isEmpty() || !Files.isDirectory(root)) return List.of();
         PathFilter selection = PathFilter.of(part.include(), part.exclude());
-        Predicate<TreeEntry.File> isMissing = file -> selection.selects(file)
+        Predicate<TreeEntry.File> isMissing = file -> isWanted.test(file.path())
+                && selection.selects(file)
                 && Files.notExists(PathNames.current().locate(root, file.path()), LinkOption.NOFOLLOW_LINKS)
                 && held.has(file);
         Map<ContentId, Long> arrivals = findArrivals(root, held);

@@ -36,12 +36,14 @@ final class PathStates implements Timeline.Visitor {
             @Nullable String content,
             long files,
             long size,
-            boolean isRestorable) {}
+            boolean isRestorable,
+            boolean isOutOfRoom) {}
 
     private final HeldFiles held;
     private final String path;
     private final NavigableMap<Long, State> states = new TreeMap<>();
     private final Set<String> missing = new HashSet<>();
+    private final Set<String> evicted = new HashSet<>();
     private boolean areAllHeld;
     private long fingerprint;
     private @Nullable String content;
@@ -63,6 +65,7 @@ final class PathStates implements Timeline.Visitor {
     public void restart(ArtifactVersion version) {
         areAllHeld = held.hasServedCopyOf(version);
         missing.clear();
+        evicted.clear();
         content = null;
         fingerprint = 0;
         files = 0;
@@ -74,7 +77,11 @@ final class PathStates implements Timeline.Visitor {
         count(change.next(), -1);
         count(change.former(), 1);
         missing.remove(change.any().path());
-        if (change.former() instanceof TreeEntry.File file && !areAllHeld && !held.has(file)) missing.add(file.path());
+        evicted.remove(change.any().path());
+        if (change.former() instanceof TreeEntry.File file && !areAllHeld && !held.has(file)) {
+            missing.add(file.path());
+            if (held.wasEvicted(file)) evicted.add(file.path());
+        }
         if (change.any().path().equals(path))
             content = change.former() instanceof TreeEntry.File file
                     ? file.content().toString()
@@ -98,7 +105,8 @@ final class PathStates implements Timeline.Visitor {
         areAllHeld = false;
         if (isListed)
             states.putIfAbsent(
-                    version.number(), new State(version, fingerprint, content, files, size, missing.isEmpty()));
+                    version.number(),
+                    new State(version, fingerprint, content, files, size, missing.isEmpty(), !evicted.isEmpty()));
     }
 
     List<HeldVersion> versions() {
@@ -119,11 +127,12 @@ final class PathStates implements Timeline.Visitor {
         Set<String> shown = revisions.stream()
                 .flatMap(revision -> Stream.ofNullable(revision.content()))
                 .collect(Collectors.toCollection(HashSet::new));
-        for (KeptFile file : held.records().files().reversed()) {
+        for (KeptFile file : held.records().filesAndEvicted().reversed()) {
             boolean isWanted = file.path().equals(path)
                     || (file.reason() == KeptFile.Reason.DISCARDED && TreePaths.isWithin(file.path(), path));
             if (!isWanted || !shown.add(file.content())) continue;
-            PathRevision kept = describe(file, held.has(file.file()));
+            boolean isRestorable = held.has(file.file());
+            PathRevision kept = describe(file, isRestorable, !isRestorable && held.wasEvicted(file.file()));
             int position = revisions.size();
             while (position > 0 && revisions.get(position - 1).time().isAfter(kept.time())) position--;
             revisions.add(position, kept);
@@ -149,10 +158,11 @@ final class PathStates implements Timeline.Visitor {
                 state.content(),
                 state.files(),
                 state.size(),
-                state.isRestorable() && change != Change.REMOVED);
+                state.isRestorable() && change != Change.REMOVED,
+                state.isOutOfRoom());
     }
 
-    static PathRevision describe(KeptFile file, boolean isRestorable) {
+    static PathRevision describe(KeptFile file, boolean isRestorable, boolean isOutOfRoom) {
         return new PathRevision(
                 file.path(),
                 file.reason() == KeptFile.Reason.DISCARDED ? Change.DISCARDED : Change.KEPT,
@@ -162,6 +172,7 @@ final class PathStates implements Timeline.Visitor {
                 file.content(),
                 1,
                 file.file().sizeBytes(),
-                isRestorable);
+                isRestorable,
+                isOutOfRoom);
     }
 }

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.history.Supersession;
 import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.Timeline;
 import dev.fileswarm.agent.history.store.VersionStep;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -46,6 +47,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +69,8 @@ public final class Restorer {
     private final HistoryRecorder recorder;
     private final KeyedLock<Path> targets = new KeyedLock<>();
 
+    private final Set<FileIdentity> verified = ConcurrentHashMap.newKeySet();
+
     public Restorer(HistoryRecorder recorder) {
         this.recorder = recorder;
     }
@@ -75,7 +80,7 @@ public final class Restorer {
     }
 
     HeldFiles open(ArtifactId artifact) throws IOException {
-        return new HeldFiles(recorder.store(), recorder.trees(), artifact);
+        return new HeldFiles(recorder.store(), recorder.trees(), artifact, verified);
     }
 
     /** Whether an ordinary download may fall back on history. */

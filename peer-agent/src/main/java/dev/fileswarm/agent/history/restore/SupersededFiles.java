@@ -6,7 +6,6 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.history.store.HistoryStore;
-import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
@@ -61,15 +60,13 @@ public final class SupersededFiles implements AutoCloseable {
         if (!store.isOn()) return Optional.of("history is switched off");
         if (!store.records(version.artifact()).isSourceFor(version))
             return Optional.of("this machine's history lacks that version");
-        Intake limits = new Intake(store, version.artifact());
         try (HeldFiles held = history.open(version.artifact());
                 Excerpt excerpt = Excerpt.of(held, version)) {
-            if (excerpt.filter().bytesOf(excerpt.index()) > limits.maxTotalBytes())
-                return Optional.of("its files are too large for history");
+            if (excerpt.filter().bytesOf(excerpt.index()) > store.budgetBytes())
+                return Optional.of("its files exceed history's budget");
             return excerpt.files()
                     .filter(file -> file.isLarge() || version.files() <= MAX_EXAMINED_SMALL_FILES)
-                    .filter(file -> !limits.admits(file.sizeBytes())
-                            || !held.isSafeFromEdits(excerpt.index().outer(file)))
+                    .filter(file -> !held.isSafeFromEdits(excerpt.index().outer(file)))
                     .findFirst()
                     .map(file -> "history cannot keep " + TreePaths.quote(file.path()));
         }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.history.store.HistoryLog.Line;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -54,16 +55,14 @@ public final class FolderMigration {
 
     private static boolean isMisplaced(HistoryFolder folder) throws IOException {
         if (!folder.path().getFileName().toString().contains("+")) return false;
-        return !NAME.matcher(HistoryLog.textOf(folder.logFile()))
-                        .results()
-                        .allMatch(name -> HistoryFolders.isPlain(name.group(1)))
+        return !NAME.matcher(textOf(folder)).results().allMatch(name -> HistoryFolders.isPlain(name.group(1)))
                 && !artifactsIn(folder).stream()
                         .allMatch(artifact ->
                                 HistoryFolders.isPlain(artifact.name().value()));
     }
 
     private static Set<ArtifactId> artifactsIn(HistoryFolder folder) throws IOException {
-        return HistoryLog.parse(HistoryLog.textOf(folder.logFile()), folder.logFile()).stream()
+        return HistoryLog.parse(textOf(folder).lines(), folder.logFile())
                 .map(Line::subject)
                 .collect(Collectors.toSet());
     }
@@ -78,7 +77,7 @@ public final class FolderMigration {
                 return;
             }
         }
-        try (Timeline timeline = new Timeline(source)) {
+        try (Timeline timeline = new Timeline(source, List.of())) {
             for (Map.Entry<ArtifactId, HistoryLog> part :
                     separate(source, timeline, artifacts).entrySet())
                 copy(source, timeline, part.getValue(), part.getKey());
@@ -98,9 +97,11 @@ public final class FolderMigration {
             contents.put(
                     artifact,
                     timeline.keptContentsOf(version -> version.artifact().equals(artifact), ""));
-        String[] sections = ("\n" + HistoryLog.textOf(source.logFile()) + "\n\n").split("\n\n", 2);
-        List<Line> relabelled = HistoryLog.parse(sections[0], source.logFile());
-        List<Line> appended = HistoryLog.parse(sections[1], source.logFile());
+        String[] sections = ("\n" + textOf(source) + "\n\n").split("\n\n", 2);
+        List<Line> relabelled =
+                HistoryLog.parse(sections[0].lines(), source.logFile()).toList();
+        List<Line> appended =
+                HistoryLog.parse(sections[1].lines(), source.logFile()).toList();
         Map<ArtifactId, HistoryLog> parts = new HashMap<>();
         contents.forEach((artifact, own) -> {
             List<Line> lines = new ArrayList<>();
@@ -113,7 +114,7 @@ public final class FolderMigration {
                     lines.add(line);
             }
             appended.stream().filter(line -> line.subject().equals(artifact)).forEach(lines::add);
-            parts.put(artifact, HistoryLog.of(lines));
+            parts.put(artifact, HistoryLog.of(lines.stream()));
         });
         return parts;
     }
@@ -141,5 +142,11 @@ public final class FolderMigration {
         }
         if (!files.isEmpty() || !part.modes().isEmpty())
             target.append(new HistoryLog(artifact, List.of(), files, part.modes()));
+    }
+
+    /** Tolerates a missing log, and bytes that are not UTF-8. */
+    private static String textOf(HistoryFolder folder) throws IOException {
+        Path file = folder.logFile();
+        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
     }
 }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +39,8 @@ final class HistoryFolder {
     private static final int MIN_UNDO_LIMIT = 200;
 
     private static final int MAX_UNDO_LIMIT = 20_000;
+
+    private static final String LOG = "log";
 
     private final Path path;
 
@@ -57,12 +61,28 @@ final class HistoryFolder {
     }
 
     Path logFile() {
-        return path.resolve("log");
+        return path.resolve(LOG);
     }
 
     /** Takes a content id or a tree id. */
     Path fileOf(String id) {
         return path.resolve(id);
+    }
+
+    /** Where a content is if it was kept: here, or in one of the artifact's subfolders of shelves. */
+    Path locate(ContentId content, List<Path> shelved) {
+        Path own = fileOf(content.toString());
+        if (shelved.isEmpty() || Files.exists(own)) return own;
+        return shelved.stream()
+                .map(subfolder -> subfolder.resolve(content.toString()))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(own);
+    }
+
+    /** The same folder on a shelf. */
+    Path on(Shelves.Shelf shelf) {
+        return shelf.path().resolve(path.getFileName());
     }
 
     /** Gives a durable file a name in this folder, in one step. */
@@ -136,7 +156,8 @@ final class HistoryFolder {
     /** Replaces the log. A power cut may bring back the former one, until the folder is synced, as it is before the next record. */
     void rewrite(HistoryLog kept) throws IOException {
         if (kept.equals(records())) return;
-        DurableFiles.writeRevertible(logFile(), kept.textAfter(HistoryLog.EMPTY));
+        DurableFiles.writeRevertible(
+                logFile(), () -> kept.linesAfter(HistoryLog.EMPTY).iterator());
         loaded = kept;
     }
 
@@ -147,14 +168,20 @@ final class HistoryFolder {
 
     /** Deletes the files that the records do not name. */
     void sweep(HistoryLog records) throws IOException {
-        Set<String> named = Stream.concat(
-                        anchorsOf(records).map(TreeId::toString),
-                        records.files().stream().map(KeptFile::content))
-                .collect(Collectors.toSet());
-        try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+        Set<String> indexes = anchorsOf(records).map(TreeId::toString).collect(Collectors.toSet());
+        deleteAllBut(
+                path,
+                records.files()
+                        .contentsOf(file -> file.shelf() == null)
+                        .or(indexes::contains)
+                        .or(LOG::equals));
+    }
+
+    static void deleteAllBut(Path folder, Predicate<String> isNamed) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
             for (Path child : children) {
-                if (!child.equals(logFile())
-                        && !named.contains(child.getFileName().toString())) Files.delete(child);
+                if (!isNamed.test(child.getFileName().toString()))
+                    Disk.current().delete(child);
             }
         }
     }

@@ -70,6 +70,11 @@ final class HistoryFolders {
         return logs;
     }
 
+    /** Takes the name of an artifact's folder. */
+    HistoryFolder named(String name) {
+        return at(root.resolve(name));
+    }
+
     private HistoryFolder at(Path path) {
         lastUseMillis = time.millis();
         return loaded.computeIfAbsent(path, HistoryFolder::new);

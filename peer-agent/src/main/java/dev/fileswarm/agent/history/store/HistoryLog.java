@@ -9,21 +9,25 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +38,15 @@ import org.slf4j.LoggerFactory;
  * The records of one artifact, oldest first. Each is a line with a checksum, so damage costs only the lines that it touches. Immutable.
  *
  * @param artifact null if there is no record
+ * @param evicted the files that history has had no room for, or has given up for room
  * @param modes by version; a version may have none
  */
 public record HistoryLog(
-        @Nullable ArtifactId artifact, List<VersionStep> steps, List<KeptFile> files, Map<Long, Modes> modes) {
+        @Nullable ArtifactId artifact,
+        List<VersionStep> steps,
+        KeptFileList files,
+        KeptFileList evicted,
+        Map<Long, Modes> modes) {
     static final HistoryLog EMPTY = new HistoryLog(null, List.of(), List.of(), Map.of());
 
     private static final Logger log = LoggerFactory.getLogger(HistoryLog.class);
@@ -48,6 +57,7 @@ public record HistoryLog(
             String artifact,
             @Nullable VersionStep step,
             @Nullable KeptFile file,
+            @Nullable KeptFile evicted,
             @Nullable ModesLine modes) {
         /** The signed fields of a step count, since an old log may have a namesake's label. */
         ArtifactId subject() {
@@ -70,45 +80,59 @@ public record HistoryLog(
         }
     }
 
-    static HistoryLog read(Path file) throws IOException {
-        return of(parse(textOf(file), file));
+    HistoryLog(@Nullable ArtifactId artifact, List<VersionStep> steps, List<KeptFile> files, Map<Long, Modes> modes) {
+        this(artifact, steps, KeptFileList.of(files), KeptFileList.EMPTY, modes);
     }
 
     /** Tolerates a missing file, and bytes that are not UTF-8. */
-    static String textOf(Path file) throws IOException {
-        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    static HistoryLog read(Path file) throws IOException {
+        if (!Files.exists(file)) return EMPTY;
+        try (BufferedReader text =
+                new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            return of(parse(text.lines(), file));
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
     }
 
-    static List<Line> parse(String text, Path file) {
-        List<Line> lines = new ArrayList<>();
-        text.lines().filter(line -> !line.isEmpty()).forEach(line -> {
+    static Stream<Line> parse(Stream<String> text, Path file) {
+        return text.filter(line -> !line.isEmpty()).mapMulti((line, lines) -> {
             String json = line.substring(Math.min(line.length(), CHECKSUM_CHARS + 1));
-            if (!json.isEmpty() && line.startsWith(checksum(json))) lines.add(StoredJson.parse(json, Line.class));
+            if (!json.isEmpty() && line.startsWith(checksum(json))) lines.accept(StoredJson.parse(json, Line.class));
             else log.warn("a damaged line of {} is skipped", file);
         });
-        return lines;
     }
 
-    static HistoryLog of(List<Line> lines) {
-        if (lines.isEmpty()) return EMPTY;
+    static HistoryLog of(Stream<Line> lines) {
         List<VersionStep> steps = new ArrayList<>();
-        List<KeptFile> files = new ArrayList<>();
+        KeptFileList.Builder files = new KeptFileList.Builder();
+        KeptFileList.Builder evicted = new KeptFileList.Builder();
         Map<Long, Modes> modes = new HashMap<>();
-        for (Line line : lines) {
-            if (line.step() != null) steps.add(line.step());
-            if (line.file() != null) files.add(line.file());
-            if (line.modes() != null) line.modes().addTo(modes);
+        Line last = null;
+        for (Iterator<Line> rest = lines.iterator(); rest.hasNext(); ) {
+            last = rest.next();
+            if (last.step() != null) steps.add(last.step());
+            if (last.file() != null) files.add(last.file());
+            if (last.evicted() != null) evicted.add(last.evicted());
+            if (last.modes() != null) last.modes().addTo(modes);
         }
-        return new HistoryLog(lines.getLast().subject(), List.copyOf(steps), List.copyOf(files), Map.copyOf(modes));
+        return last == null
+                ? EMPTY
+                : new HistoryLog(last.subject(), List.copyOf(steps), files.build(), evicted.build(), Map.copyOf(modes));
     }
 
     /** Appends these records, durably if they name files. They start on a new line, since a crash may have torn the last one. */
     void appendTo(Path file, HistoryLog former) throws IOException {
         try (SteadyFile out = SteadyFile.openOrCreate(file, FileAccess.current().privateFile(file))) {
             long end = Files.size(file);
-            out.write(StandardCharsets.UTF_8.encode("\n" + textAfter(former)), end);
+            out.write(StandardCharsets.UTF_8.encode(linesAfter(former).collect(Collectors.joining("", "\n", ""))), end);
             if (namesFiles()) out.force(/* metadataToo= */ false);
         }
+    }
+
+    /** The evicted files, and then the kept ones. */
+    public List<KeptFile> filesAndEvicted() {
+        return evicted.plus(files);
     }
 
     boolean namesFiles() {
@@ -116,23 +140,24 @@ public record HistoryLog(
     }
 
     /** The lines that follow those of another log. */
-    String textAfter(HistoryLog former) {
+    Stream<String> linesAfter(HistoryLog former) {
         String label = String.valueOf(artifact);
         List<Line> lines = new ArrayList<>();
-        steps.forEach(step -> lines.add(new Line(label, step, null, null)));
-        files.forEach(file -> lines.add(new Line(label, null, file, null)));
         Map.Entry<Long, Modes> previous = former.modesOfNewest().orElse(null);
         for (Map.Entry<Long, Modes> next : new TreeMap<>(modes).entrySet()) {
             ModesLine line = previous != null && previous.getValue().equals(next.getValue())
                     ? new ModesLine(next.getKey(), null, previous.getKey())
                     : new ModesLine(next.getKey(), next.getValue(), null);
-            lines.add(new Line(label, null, null, line));
+            lines.add(new Line(label, null, null, null, line));
             previous = next;
         }
-        return lines.stream()
+        Stream<Line> ofFiles = Stream.concat(
+                files.stream().map(file -> new Line(label, null, file, null, null)),
+                evicted.stream().map(file -> new Line(label, null, null, file, null)));
+        Stream<Line> ofSteps = steps.stream().map(step -> new Line(label, step, null, null, null));
+        return Stream.concat(Stream.concat(ofSteps, ofFiles), lines.stream())
                 .map(StoredJson::text)
-                .map(json -> checksum(json) + " " + json + "\n")
-                .collect(Collectors.joining());
+                .map(json -> checksum(json) + " " + json + "\n");
     }
 
     private static String checksum(String json) {
@@ -156,12 +181,13 @@ public record HistoryLog(
         return new HistoryLog(
                 later.artifact,
                 Stream.concat(steps.stream(), later.steps.stream()).toList(),
-                Stream.concat(files.stream(), later.files.stream()).toList(),
+                files.plus(later.files),
+                evicted.plus(later.evicted),
                 Map.copyOf(allModes));
     }
 
-    /** Keeps the records at some positions. A step that goes is merged into the next, so that earlier versions stay within reach. */
-    HistoryLog keeping(IntPredicate keepsStep, IntPredicate keepsFile) {
+    /** Keeps some files, and the steps at some positions. A step that goes is merged into the next, so that earlier versions stay within reach. */
+    HistoryLog keeping(IntPredicate keepsStep, KeptFileList keptFiles, KeptFileList keptEvicted) {
         List<VersionStep> kept = new ArrayList<>();
         for (int position = 0; position < steps.size(); position++) {
             VersionStep step = keepsStep.test(position)
@@ -174,10 +200,6 @@ public record HistoryLog(
             if (!kept.isEmpty()) kept.add(step);
             else if (step.isListed()) kept.add(step.first());
         }
-        List<KeptFile> keptFiles = IntStream.range(0, files.size())
-                .filter(keepsFile)
-                .mapToObj(files::get)
-                .toList();
         Map<Long, Modes> keptModes = new HashMap<>(modes);
         keptModes
                 .keySet()
@@ -187,7 +209,7 @@ public record HistoryLog(
                                         .map(step -> step.version().number()),
                                 keptFiles.stream().map(KeptFile::version))
                         .collect(Collectors.toSet()));
-        return new HistoryLog(artifact, List.copyOf(kept), keptFiles, Map.copyOf(keptModes));
+        return new HistoryLog(artifact, List.copyOf(kept), keptFiles, keptEvicted, Map.copyOf(keptModes));
     }
 
     /** Whether the version at a position has its index stored, since no later step leads to it. */

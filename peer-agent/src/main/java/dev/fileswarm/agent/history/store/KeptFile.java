@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis when it was superseded, since 1970
  * @param clockMillis the same by the {@link HistoryClock}
  * @param mode see {@link Modes}; null if it is unknown
+ * @param shelf the name of the {@linkplain Shelves shelf} that has it; null if the home does
  */
 public record KeptFile(
         String path,
@@ -25,7 +26,10 @@ public record KeptFile(
         boolean isPrivate,
         long timeMillis,
         long clockMillis,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer mode) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer mode,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String shelf) {
+    static final String HOME = "";
+
     /** What has happened to a file, the most final first. */
     public enum Reason {
         /** It was an edit that no version has. */
@@ -45,5 +49,14 @@ public record KeptFile(
 
     public String content() {
         return entry.substring(1);
+    }
+
+    /** The name of its shelf, or {@link #HOME}. */
+    String place() {
+        return shelf == null ? HOME : shelf;
+    }
+
+    KeptFile onShelf(String name) {
+        return new KeptFile(path, entry, reason, version, isPrivate, timeMillis, clockMillis, mode, name);
     }
 }

@@ -11,6 +11,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,11 +20,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class Timeline implements Closeable {
     private final HistoryFolder folder;
     private final HistoryLog records;
+
+    /** The artifact's subfolders of the shelves that have some of its files. */
+    private final List<Path> shelved;
 
     /** The last version's index, which is opened at once because the next push deletes it. Null if it is damaged. */
     private final @Nullable TreeIndex head;
@@ -48,7 +52,8 @@ public final class Timeline implements Closeable {
         void reached(ArtifactVersion version, boolean isListed);
     }
 
-    Timeline(HistoryFolder folder) throws IOException {
+    Timeline(HistoryFolder folder, List<Path> shelved) throws IOException {
+        this.shelved = shelved;
         this.folder = folder;
         this.records = folder.records();
         this.head = records.steps().isEmpty() ? null : openIndex(records.steps().size() - 1);
@@ -60,7 +65,15 @@ public final class Timeline implements Closeable {
 
     /** Where a content is if it was kept. */
     public Path fileOf(ContentId content) {
-        return folder.fileOf(content.toString());
+        return folder.locate(content, shelved);
+    }
+
+    /** The shelves that have some of the files, but cannot be found. */
+    public List<Path> missingShelves() {
+        return shelved.stream()
+                .filter(subfolder -> !Files.isDirectory(subfolder))
+                .map(subfolder -> Objects.requireNonNull(subfolder.getParent()))
+                .toList();
     }
 
     /** The files of the last version. */
@@ -163,12 +176,16 @@ public final class Timeline implements Closeable {
         own.removeAll(keptContentsOf(version -> version.number() != number, ""));
         return records.keeping(
                 position -> step(position).version().number() != number,
-                position -> !own.contains(records.files().get(position).content()));
+                records.files()
+                        .keeping(position ->
+                                !own.contains(records.files().get(position).content())),
+                records.evicted()
+                        .keeping(position -> records.evicted().get(position).version() != number));
     }
 
     /** The contents of the kept files that some of the listed versions have at and below a path. */
     Set<String> keptContentsOf(Predicate<ArtifactVersion> versions, String path) throws IOException {
-        Set<String> kept = records.files().stream().map(KeptFile::content).collect(Collectors.toSet());
+        Predicate<String> isKept = records.files().contentsOf(_ -> true);
         Set<String> found = new HashSet<>();
         Map<String, String> unreported = new HashMap<>();
         walk(path, new Visitor() {
@@ -181,7 +198,7 @@ public final class Timeline implements Closeable {
             public void undo(EntryPair change) {
                 unreported.remove(change.any().path());
                 if (change.former() instanceof TreeEntry.File file
-                        && kept.contains(file.content().toString()))
+                        && isKept.test(file.content().toString()))
                     unreported.put(file.path(), file.content().toString());
             }
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
  * @param delete true to remove a folder's files that the version lacks; null otherwise
  * @param automatic this machine's role if a sync has started the update; null if a person has
+ * @param takesHistory true if history may give up the files of the past day for it; null otherwise
  */
 @NullMarked
 public record FetchTarget(
@@ -30,10 +31,11 @@ public record FetchTarget(
         @Nullable Umask umask,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean delete,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SyncRole automatic) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SyncRole automatic,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean takesHistory) {
     public FetchTarget(
             String folder, String name, boolean force, @Nullable Umask umask, @Nullable String conflictLabel) {
-        this(folder, name, force, umask, conflictLabel, null, null);
+        this(folder, name, force, umask, conflictLabel, null, null, null);
     }
 
     public FetchTarget(Path folder, String name, boolean force) {
@@ -46,7 +48,7 @@ public record FetchTarget(
     }
 
     FetchTarget withUmask(Umask mask) {
-        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, automatic);
+        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, automatic, takesHistory);
     }
 
     /** The same choices for another absolute path. */
@@ -58,15 +60,24 @@ public record FetchTarget(
                 umask,
                 conflictLabel,
                 delete,
-                automatic);
+                automatic,
+                takesHistory);
     }
 
     public FetchTarget forced() {
-        return new FetchTarget(folder, name, true, umask, null, delete, automatic);
+        return new FetchTarget(folder, name, true, umask, null, delete, automatic, takesHistory);
     }
 
     public FetchTarget deleting() {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, true, automatic);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, true, automatic, takesHistory);
+    }
+
+    public FetchTarget takingHistory() {
+        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, automatic, true);
+    }
+
+    public boolean mayTakeHistory() {
+        return Boolean.TRUE.equals(takesHistory);
     }
 
     public boolean deletesExtras() {
@@ -75,11 +86,11 @@ public record FetchTarget(
 
     /** The same for an update that keeps the conflicting files of this user under other names. */
     public FetchTarget keepingBoth(String user) {
-        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete, automatic);
+        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete, automatic, takesHistory);
     }
 
     public FetchTarget automatically(SyncRole role) {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, role);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, role, takesHistory);
     }
 
     /** Such an update follows the list of changes, keeps the user's deletions, and does not name the user's edits. */

@@ -139,6 +139,9 @@ public enum ErrorCode {
     UNSAFE_LINK(Kind.INTEGRITY, "The artifact has a link that leaves it"),
     NO_SUCH_CHUNK(Kind.NOT_FOUND, "No such chunk"),
     NOT_IN_HISTORY(Kind.NOT_FOUND, "The history of this machine lacks the version or file"),
+    HISTORY_IN_THE_WAY(
+            Kind.FAILED,
+            "A download needs the room of files that [history](history.md#room-for-downloads) has kept in the past day"),
     INCOMPLETE_PATCH(Kind.FAILED, "`diff --patch` has had to [leave out a change](artifacts.md#patches)"),
     SECOND_COPY(
             Kind.FAILED, "`get` would download an artifact into its own [working copy](working-copies.md#updating)"),

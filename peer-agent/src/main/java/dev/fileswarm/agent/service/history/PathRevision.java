@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when it was pushed, or else when it was superseded
  * @param content null unless it is a file
  * @param files with {@code size}, all at and below the path
+ * @param outOfRoom whether it cannot be restored because history has had no room for a file of it
  */
 public record PathRevision(
         String path,
@@ -22,7 +23,8 @@ public record PathRevision(
         @Nullable String content,
         long files,
         long size,
-        boolean restorable) {
+        boolean restorable,
+        boolean outOfRoom) {
     /** How a state has come about. */
     public enum Change {
         /** History does not reach further back. */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.bucket.archive.BucketSettings;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.folder.served.CacheBudget;
-import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.offer.SessionKeeper;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.people.AgentLog;
@@ -98,7 +98,7 @@ public abstract class ProviderAndAgent {
                 FolderSettings.DEFAULT,
                 DiskRoom.withoutReserve(),
                 CacheBudget.DEFAULT_BYTES,
-                HistoryStore.DEFAULT_BYTES,
+                HistorySize.DEFAULT,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

@@ -17,6 +17,7 @@ import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,11 +51,11 @@ class HistoryStoreTest {
 
     @BeforeEach
     void open() throws IOException {
-        open(folder, HistoryStore.DEFAULT_BYTES);
+        open(folder, HistorySize.DEFAULT);
     }
 
-    private void open(Path home, long budgetBytes) throws IOException {
-        store = new HistoryStore(home, budgetBytes, DiskRoom.withoutReserve(), () -> now, () -> pins);
+    private void open(Path home, HistorySize size) throws IOException {
+        store = new HistoryStore(home, size, DiskRoom.withoutReserve(), () -> now, () -> pins);
     }
 
     private static TreeEntry.File entry(String path, String text) {
@@ -63,18 +64,31 @@ class HistoryStoreTest {
         return new TreeEntry.File(path, false, hasher.finish(), 0, 0);
     }
 
-    /** Returns the files that were not kept. */
-    private List<String> push(Map<String, String> next) throws Exception {
-        Intake intake = new Intake(store, DOCS);
-        files.forEach((path, text) -> {
-            if (!text.equals(next.get(path)))
-                intake.add(
-                        entry(path, text),
-                        next.containsKey(path) ? KeptFile.Reason.REPLACED : KeptFile.Reason.DELETED,
-                        path,
-                        file -> Files.exists(Files.writeString(file, text)));
-        });
-        intake.commit(number, false, null);
+    /** Stands for a cache that has one text. */
+    private static Intake.Originals cacheOf(String text) {
+        return new Intake.Originals() {
+            @Override
+            public boolean has(TreeEntry.File file) {
+                return true;
+            }
+
+            @Override
+            public boolean preserve(TreeEntry.File file, Path target) throws IOException {
+                return Files.exists(Files.writeString(target, text));
+            }
+        };
+    }
+
+    private void push(Map<String, String> next) throws Exception {
+        Intake intake = new Intake(store, new Intake.Origin(DOCS, number, false, null, folder));
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            if (!file.getValue().equals(next.get(file.getKey())))
+                intake.addOriginal(
+                        entry(file.getKey(), file.getValue()),
+                        next.containsKey(file.getKey()) ? KeptFile.Reason.REPLACED : KeptFile.Reason.DELETED,
+                        cacheOf(file.getValue()));
+        }
+        intake.finish();
         files = new TreeMap<>(next);
         Path index = folder.resolve("index" + ++number);
         try (ExcerptWriter out = new ExcerptWriter(index, false)) {
@@ -98,7 +112,6 @@ class HistoryStoreTest {
                     VersionStep.Holding.WHOLE,
                     index);
         }
-        return intake.refused().paths();
     }
 
     private void pass(Duration time) throws IOException {
@@ -127,7 +140,15 @@ class HistoryStoreTest {
     }
 
     private boolean has(String text) {
-        return Files.exists(store.fileOf(DOCS, entry("", text).content()));
+        return Files.exists(fileOf(DOCS, text));
+    }
+
+    private Path fileOf(ArtifactId artifact, String text) {
+        try {
+            return store.fileOf(artifact, entry("", text).content());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
@@ -160,9 +181,11 @@ class HistoryStoreTest {
 
     @Test
     void the_last_state_of_a_deleted_file_goes_last() throws Exception {
-        open(folder, 64 << 10);
+        open(folder, HistorySize.of(64 << 10));
         push(Map.of("a", "first", "gone", "draft"));
         push(Map.of("a", "first", "gone", "final"));
+        push(Map.of("a", "first"));
+        pass(Duration.ofDays(1));
         for (int save = 0; save < 30; save++) push(Map.of("a", "a" + save));
 
         assertThat(store.usage().bytes()).isBetween(32L << 10, 65L << 10);
@@ -186,19 +209,36 @@ class HistoryStoreTest {
     }
 
     @Test
-    void it_gives_way_on_a_full_disk_and_names_what_does_not_fit() throws Exception {
+    void it_gives_way_on_a_full_disk_but_keeps_the_first_and_last_state_of_the_day() throws Exception {
         Path home = Files.createDirectory(folder.resolve("disk"));
         try (SmallDisk _ = SmallDisk.mount(home, 24 << 10)) {
-            open(home, HistoryStore.DEFAULT_BYTES);
-            for (String letter : List.of("a", "b", "c", "d")) push(Map.of("a", letter.repeat(2 << 20)));
-            store.giveWay(home, 100 << 20);
-            assertThat(restorable()).hasSize(4);
-            store.giveWay(home, 19 << 20);
-            assertThat(restorable()).containsExactly(2L, 3L, 4L);
+            open(home, HistorySize.DEFAULT);
+            for (String letter : List.of("a", "b", "c", "d", "e")) push(Map.of("a", letter.repeat(2 << 20)));
 
-            store.giveWay(home, 23 << 20);
+            assertThat(store.giveWay(home, 100 << 20, false)).isEmpty();
+            assertThat(restorable()).hasSize(5);
+            assertThat(store.giveWay(home, 21 << 20, false)
+                            .orElseThrow()
+                            .paths()
+                            .paths())
+                    .containsExactly("anna/docs/a");
+            assertThat(restorable()).hasSize(5);
+            assertThat(store.giveWay(home, 14 << 20, false)).isEmpty();
+            assertThat(restorable()).containsExactly(1L, 3L, 4L, 5L);
+            assertThat(store.giveWay(home, 19 << 20, false)).isEmpty();
+            assertThat(restorable()).containsExactly(1L, 4L, 5L);
+            assertThat(store.giveWay(home, 21 << 20, true)).isEmpty();
+            assertThat(restorable()).containsExactly(4L, 5L);
+            assertThat(store.records(DOCS).evicted())
+                    .extracting(KeptFile::version)
+                    .containsOnly(1L, 2L, 3L);
+
+            assertThat(store.giveWay(home, 23 << 20, true)).isEmpty();
             Files.write(home.resolve("download"), new byte[23 << 20]);
-            assertThat(push(Map.of("a", "e"))).containsExactly("a");
+            push(Map.of("a", "f"));
+            assertThat(store.records(DOCS).evicted())
+                    .extracting(KeptFile::version)
+                    .contains(4L, 5L);
         }
     }
 
@@ -229,16 +269,16 @@ class HistoryStoreTest {
         TreeRequest request = TreeRequest.of(version, List.of(), List.of(), false);
         assertThat(store.records(DOCS).isSourceFor(request)).isTrue();
 
-        Intake intake = new Intake(store, DOCS);
-        intake.add(
-                entry("pay", "a"), KeptFile.Reason.DELETED, null, file -> Files.exists(Files.writeString(file, "a")));
-        intake.commit(0, true, null);
+        Intake intake = new Intake(store, new Intake.Origin(DOCS, 0, true, null, folder));
+        intake.addOriginal(entry("pay", "a"), KeptFile.Reason.DELETED, cacheOf("a"));
+        intake.finish();
+
         assertThat(store.records(DOCS).isSourceFor(request)).isFalse();
     }
 
     @Test
     void a_pin_outlasts_the_budget_and_the_thirty_days_for_its_path_only() throws Exception {
-        open(folder, 64 << 10);
+        open(folder, HistorySize.of(64 << 10));
         push(Map.of("a", "linked", "b", "other"));
         pins = List.of(new Pin(store.records(DOCS).versions().getFirst(), "a"));
         for (int save = 0; save < 30; save++) push(Map.of("a", "a" + save, "b", "b"));
@@ -253,7 +293,7 @@ class HistoryStoreTest {
 
     @Test
     void the_ancestor_of_a_sync_stays_listed_without_its_files() throws Exception {
-        open(folder, 64 << 10);
+        open(folder, HistorySize.of(64 << 10));
         push(Map.of("a", "first"));
         Reference ancestor = store.records(DOCS).versions().getFirst().reference();
         store.keepListing(() -> Set.of(ancestor));
@@ -289,19 +329,17 @@ class HistoryStoreTest {
     }
 
     private String folderOf(String artifact) {
-        return store.fileOf(ArtifactId.parse(artifact), entry("", "").content())
-                .getParent()
-                .getFileName()
-                .toString();
+        return fileOf(ArtifactId.parse(artifact), "").getParent().getFileName().toString();
     }
 
     @Test
     void a_small_disk_has_a_history_too() throws Exception {
         Path home = Files.createDirectory(folder.resolve("disk"));
         try (SmallDisk _ = SmallDisk.mount(home, 4 << 10)) {
-            open(home, HistoryStore.DEFAULT_BYTES);
+            open(home, HistorySize.DEFAULT);
             push(Map.of("a", "first"));
-            assertThat(push(Map.of("a", "second"))).isEmpty();
+            push(Map.of("a", "second"));
+            assertThat(has("first")).isTrue();
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
@@ -102,6 +103,8 @@ public final class StatusCommand extends Command {
         if (usage.since() == null) return;
         output().line("history: " + Sizes.of(usage.bytes()) + " of " + Sizes.of(usage.budgetBytes()) + ", back to "
                 + Times.local(usage.since().toString()));
+        for (HistoryUsage.Elsewhere part : usage.elsewhere())
+            output().line("  " + Sizes.of(part.bytes()) + " of it in " + Printable.escaped(part.path()));
     }
 
     private String servedArtifacts() throws IOException {

@@ -7,11 +7,9 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LocalPath;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.history.DeletedFile;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -21,18 +19,17 @@ import org.jspecify.annotations.NullMarked;
 record DeletedPath(Invocation invocation, LocalPath local, String typed) {
     GetResult restore() throws AgentException, IOException, InterruptedException {
         FetchReport report = invocation.agent().call(agent -> {
-            List<String> paths = agent.history().deletedFiles(local.copy()).stream()
-                    .filter(file -> file.isSettledConflict()
-                            ? file.path().equals(local.relative())
-                            : TreePaths.isWithin(file.path(), local.relative()))
-                    .map(DeletedFile::path)
-                    .toList();
-            if (paths.isEmpty())
+            try {
+                return agent.history()
+                        .restoreDeleted(
+                                local.copy(), List.of(local.relative()), new AgentReporter(invocation.output()));
+            } catch (AgentException e) {
+                if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
                 throw new CommandFailure(
                         ErrorCode.NOT_IN_HISTORY,
                         "this machine's history has no deleted file at " + Printable.escaped(typed),
                         Advice.of("list its earlier states: ").command("versions " + ShellWord.printable(typed)));
-            return agent.history().restoreDeleted(local.copy(), paths, new AgentReporter(invocation.output()));
+            }
         });
         invocation.output().progress("");
         return new GetResult.Saved(typed, report, false);

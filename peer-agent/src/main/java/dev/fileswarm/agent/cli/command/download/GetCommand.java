@@ -189,7 +189,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         if (restoresDeletedPath()) return ExitStatus.OK;
         Destination destination = Destination.of(surroundings(), into, outputPath);
         boolean mayAsk = !dryRun && !background;
-        GetQueue.Transfer toTarget = new ConflictChoice(invocation(), prepared(destination), options.keepBoth, mayAsk);
+        GetQueue.Transfer toTarget = new ConflictChoice(
+                invocation(), new RoomChoice(invocation(), prepared(destination), mayAsk), options.keepBoth, mayAsk);
         GetQueue.Transfer transfer = into != null || outputPath != null
                 ? toTarget
                 : new WorkingCopyChoice(

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
@@ -50,6 +51,13 @@ final class GetOptions {
             description = "Also move a folder's files that the version lacks to history, except ignored ones.")
     boolean delete;
 
+    @Option(
+            names = "--allow",
+            paramLabel = "history",
+            description = "If the disk is short of room, let history give up files that were replaced in the past day.")
+    @Nullable
+    String allow;
+
     @Option(names = "--history", description = "Restore from this machine's history, without the tracker.")
     boolean history;
 
@@ -98,6 +106,9 @@ final class GetOptions {
             throw CommandFailure.usage(
                     "invalid value " + giveUpAfter + " for --give-up-after", "give a number of seconds, such as 60");
         }
+        if (allow != null && !allow.equals("history"))
+            throw CommandFailure.usage(
+                    "invalid value " + Printable.escaped(allow) + " for --allow", "get only knows --allow history");
         if (chunks != null) ChunkNumbers.requireWellFormed(List.of(chunks));
         patterns.filter();
     }
@@ -127,7 +138,9 @@ final class GetOptions {
     }
 
     private FetchTarget target(Path path) {
-        return new FetchTarget(Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), force);
+        FetchTarget target =
+                new FetchTarget(Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), force);
+        return allow == null ? target : target.takingHistory();
     }
 
     private FetchOptions fetchOptions() {

@@ -61,10 +61,15 @@ final class RevisionRows {
                 version == null ? "-" : version.pushedBy() + (revision.skippedFrom() == null ? "" : "?"),
                 Times.local(revision.time().toString()),
                 isRemoved ? "-" : Sizes.of(revision.size()),
-                isRemoved ? "-" : revision.restorable() ? "yes" : "no",
+                isRemoved ? "-" : restorability(revision),
                 version == null
                         ? otherPath
                         : version.message().lines().findFirst().orElse(""));
+    }
+
+    private static String restorability(PathRevision revision) {
+        if (revision.restorable()) return "yes";
+        return revision.outOfRoom() ? "no: out of room" : "no";
     }
 
     private static String sourceOf(PathRevision revision) {

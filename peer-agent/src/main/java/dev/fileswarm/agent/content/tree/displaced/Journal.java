@@ -48,7 +48,7 @@ public final class Journal implements Closeable {
      * @param force whether edits are discarded
      * @param label the user's name in conflict copies
      * @param sharesCopies whether those get names that a push takes
-     * @param isRollback whether the update undoes a version. A file that history cannot keep then stays as a local conflict copy
+     * @param isRollback whether the update undoes a version. If history is off, its files then stay as local conflict copies
      */
     public record Terms(
             @Nullable ArtifactId artifact,
@@ -97,6 +97,10 @@ public final class Journal implements Closeable {
     /** The folder that holders are relative to. */
     public Path root() {
         return header.isSingleFile() ? Objects.requireNonNull(target.getParent()) : target;
+    }
+
+    public Path target() {
+        return target;
     }
 
     Path locate(Expectation expected) {

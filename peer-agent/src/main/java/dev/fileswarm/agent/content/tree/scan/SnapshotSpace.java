@@ -33,10 +33,11 @@ final class SnapshotSpace {
 
     /** Fails only if the snapshot cannot fit, even in the blocks that are reserved for root. */
     void require() throws IOException {
-        if (DiskRoom.fitsForRoot(folder, draft.totalFileBytes())
-                || !UNCOMPRESSED.contains(Files.getFileStore(folder).type())) return;
+        if (DiskRoom.fits(folder, draft.totalFileBytes())) return;
         long neededBytes = minimumBytes();
-        if (!DiskRoom.fitsForRoot(folder, neededBytes))
+        target.room().make(folder, neededBytes);
+        if (!DiskRoom.fitsForRoot(folder, neededBytes)
+                && UNCOMPRESSED.contains(Files.getFileStore(folder).type()))
             throw new StoreException(
                     StoreException.Kind.DISK_FULL,
                     folder,

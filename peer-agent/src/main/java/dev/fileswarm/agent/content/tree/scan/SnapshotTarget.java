@@ -14,8 +14,18 @@ import java.util.Optional;
  * @param root must not exist; it becomes a folder, or the file of a single-file tree
  * @param identities receives the identities of the copies
  * @param writeback hears of the writes to large files; the caller awaits it, and then syncs the copy
+ * @param room is asked for the space that the copy needs, if the disk may lack it
  */
-public record SnapshotTarget(Path root, Path identities, Base base, Writeback writeback) {
+public record SnapshotTarget(Path root, Path identities, Base base, Writeback writeback, Room room) {
+    /** Frees space that can be spared. */
+    public interface Room {
+        void make(Path folder, long neededBytes) throws IOException;
+    }
+
+    public SnapshotTarget(Path root, Path identities, Base base, Writeback writeback) {
+        this(root, identities, base, writeback, (_, _) -> {});
+    }
+
     /** An earlier snapshot, whose files the new one may share. Called from several threads. */
     @FunctionalInterface
     public interface Base {

@@ -95,6 +95,13 @@ public record BaseFiles(
         return identityOf(file).equals(Optional.of(found));
     }
 
+    /** Whether a file at another path is the recorded one. A rename changes its ctime, so the caller verifies what it reads. */
+    public boolean mayHaveMoved(TreeEntry.File file, FileIdentity found) throws IOException {
+        return identityOf(file)
+                .filter(recorded -> recorded.withoutChangeTime().matches(found))
+                .isPresent();
+    }
+
     /** Whether a path below a folder is a file with its recorded identity, or is missing both on disk and in this base. Reads no file. */
     public boolean isAsRecorded(Path root, Path path) throws IOException {
         if (path.equals(root)) return false;

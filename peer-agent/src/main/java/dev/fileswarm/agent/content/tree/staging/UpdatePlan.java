@@ -26,6 +26,7 @@ import dev.fileswarm.agent.content.tree.displaced.Expectation;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.usage.FileUsage;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -304,8 +304,25 @@ public final class UpdatePlan {
         return !hasFolderInTheWay;
     }
 
+    /** The contents of the large files that the update writes. */
+    public Set<ContentId> writtenLargeFiles() {
+        Set<ContentId> contents = new HashSet<>();
+        if (replacedLargeFiles.isEmpty()) return contents;
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            if (steps.get(position++) == Step.WRITE && pair.next() instanceof TreeEntry.File file && file.isLarge())
+                contents.add(file.content());
+        }
+        return contents;
+    }
+
+    /** Hears of a path's entries in both versions. */
+    public interface PairVisitor {
+        void visit(EntryPair pair) throws IOException, InterruptedException;
+    }
+
     /** The files of the base that the target has lost to the user's edits, and that the update will therefore not find in a slot. */
-    public void visitEditedFiles(Consumer<EntryPair> visitor) {
+    public void visitEditedFiles(PairVisitor visitor) throws IOException, InterruptedException {
         int position = 0;
         for (EntryPair pair : pairs()) {
             Step step = steps.get(position);
@@ -315,7 +332,7 @@ public final class UpdatePlan {
                     && !getsSlot
                     && step != Step.DEFER
                     && !(step == Step.KEEP && pair.isUnchanged())
-                    && !Bytecode.isCache(pair.any())) visitor.accept(pair);
+                    && !Bytecode.isCache(pair.any())) visitor.visit(pair);
         }
     }
 

@@ -88,7 +88,7 @@
  * @typedef {{versions: {version: Version, restorable: boolean}[], copies: WorkingCopy[]}} Held
  * @typedef {{artifact: string, path: string}} ArtifactFile
  * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
- *   time: string, content: ?string, size: number, restorable: boolean}} Revision a `PathRevision`
+ *   time: string, content: ?string, size: number, restorable: boolean, outOfRoom: boolean}} Revision a `PathRevision`
  * @typedef {{kind: 'TEXT' | 'IMAGE' | 'PDF' | 'BINARY' | 'TOO_LARGE', size: number, mediaType: string, data: string}} FilePreview
  */
 

@@ -23,7 +23,7 @@ export function Revisions({ revisions, current }) {
           ${revision.version?.message && html`<bdi class="truncate">${revision.version.message}</bdi>`}
           <span class="muted">
             <time title=${moment(revision.time)}>${ago(revision.time)}</time>${revision.content && `, ${size(revision.size)} `}
-            ${revision.content && !revision.restorable && html`<${Badge} tone="warning">Not kept here<//>`}
+            ${revision.content && !revision.restorable && html`<${Badge} tone="warning">${revision.outOfRoom ? 'Gone for want of room' : 'Not kept here'}<//>`}
           </span>
         </button>
       </li>`,

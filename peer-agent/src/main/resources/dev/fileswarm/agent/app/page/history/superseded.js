@@ -10,7 +10,7 @@ const LABELS = {
   setAside: 'of yours renamed. Pushes leave such names out.',
   replaced: 'replaced',
   removed: 'removed',
-  notKept: 'not kept, because history has no room',
+  notKept: 'left in the folder under these names, because history could not take them',
 };
 
 const EXTRA_LABELS = {

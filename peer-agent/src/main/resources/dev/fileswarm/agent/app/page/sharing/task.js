@@ -15,7 +15,7 @@ const MAX_WARNINGS = 20;
 
 /**
  * Closing the dialog cancels the call. A call that the review refuses is repeated once the user accepts its findings. That takes the
- * button itself: Enter in a field never does it.
+ * button itself: Enter in a field never does it. An update that needs the room of history's recent files asks in the same way.
  *
  * @param {object} props
  * @param {string} props.title
@@ -31,6 +31,7 @@ const MAX_WARNINGS = 20;
 export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onRefusal = {}, onClose }) {
   const [progress, setProgress] = useState({ type: '', file: '', bytes: 0, totalBytes: 0 });
   const [accepted, setAccepted] = useState(request.accepted);
+  const [takesHistory, setTakesHistory] = useState(/** @type {true | undefined} */ (undefined));
   const [step, setStep] = useState(/** @type {?Step} */ (null));
   const [warnings, setWarnings] = useState({ total: 0, first: /** @type {string[]} */ ([]) });
   const [ending, setEnding] = useState(/** @type {View} */ (null));
@@ -63,17 +64,29 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
     setStep({ label: anyway, danger: true, run });
   }
 
+  /** @param {string} reason */
+  function askForRoom(reason) {
+    function run() {
+      setEnding(null);
+      setStep(null);
+      setTakesHistory(true);
+    }
+    setEnding(html`<${Notice} tone="warning" title="Nothing has changed yet"><span class="wrap">${sentence(reason)}</span><//>`);
+    setStep({ label: 'Give them up', danger: true, run });
+  }
+
   /** @param {Error} error */
   function fail(error) {
     if (error instanceof Refusal && error.findings.length > 0) ask(error.findings);
+    else if (error instanceof Refusal && error.code === 'history-in-the-way' && route === 'updates') askForRoom(error.reason);
     else if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.reason);
     else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
   }
   useEffect(() => {
     const call = new AbortController();
-    post(route, { ...request, accepted }, { signal: call.signal, onEvent }).then(succeed, fail);
+    post(route, { ...request, accepted, takesHistory }, { signal: call.signal, onEvent }).then(succeed, fail);
     return () => call.abort();
-  }, [accepted]);
+  }, [accepted, takesHistory]);
 
   const isDone = ending && !step;
   const actions = html`

@@ -112,23 +112,24 @@ class ExtraFilesTest extends TwoWritersFixture {
     }
 
     @Test
-    void an_unpublished_file_stays_if_history_cannot_keep_it_or_a_program_writes_it() throws Exception {
+    void an_unpublished_link_or_open_file_stays_and_a_file_beyond_the_budget_is_kept() throws Exception {
         CommandLineRunner dora = homes.registered("dora");
         Files.writeString(HomeFile.CONFIG.in(dora.home()), "history-size = \"1MiB\"\n", StandardOpenOption.APPEND);
         homes.start(dora, "dora");
         Path doras = folder.resolve("doras");
         ok(get(dora, doras));
-        shell("cd doras/test; seq 50000 > large; echo small > small; ln -s ../train link");
+        shell("cd doras/test; seq 500000 > large; echo small > small; ln -s ../train link");
         Process writer = new ProcessBuilder("cat")
                 .redirectOutput(doras.resolve("test/open").toFile())
                 .start();
         try {
-            assertThat(failed(restore(dora, doras, "--delete"))).contains("\"large\", \"link\", \"open\"");
+            assertThat(failed(restore(dora, doras, "--delete"))).contains("\"link\", \"open\"");
         } finally {
             writer.destroy();
         }
 
-        assertThat(doras.resolve("test").toFile().list()).containsExactlyInAnyOrder("a", "b", "large", "link", "open");
+        assertThat(doras.resolve("test").toFile().list()).containsExactlyInAnyOrder("a", "b", "link", "open");
+        assertThat(dora.run("versions", artifact + "/test/large").out()).containsPattern("discarded .* 3.2 MiB +yes");
         assertThat(doras.resolve("train/c")).exists();
     }
 

@@ -4,7 +4,6 @@ import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.content.hash.StreamHasher;
@@ -16,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
@@ -319,22 +317,20 @@ class HistoryTest extends TwoWritersFixture {
     }
 
     @Test
-    void a_file_beyond_an_eighth_of_the_budget_is_named() throws IOException {
-        CommandLineRunner dora = homes.registered("dora");
-        Files.writeString(HomeFile.CONFIG.in(dora.home()), "history-size = \"1MiB\"\n", StandardOpenOption.APPEND);
-        homes.start(dora, "dora");
-        String notes = "";
-        for (String letter : List.of("a", "b")) {
-            Files.writeString(annas.resolve("fits"), letter.repeat(128 << 10));
-            Files.writeString(annas.resolve("model"), letter.repeat((128 << 10) + 1));
+    void an_update_of_another_part_loses_no_original() throws IOException {
+        Files.writeString(bens.resolve("plan"), "edited before");
+        for (String path : List.of("test/a", "train/c")) {
+            Files.writeString(annas.resolve(path), "new " + path);
             ok(push(anna, annas));
-            notes = ok(get(dora, folder.resolve("doras")));
+            ok(get(ben, bens, "--include", path.substring(0, path.indexOf('/') + 1)));
         }
+        for (String path : List.of("notes", "test/a", "train/c")) Files.writeString(bens.resolve(path), "edited after");
 
-        assertThat(notes).contains("not kept: \"model\"\n");
-        assertThat(follow(dora, notes)).isEqualTo("a".repeat(128 << 10));
-        assertThat(failed(dora.run("get", "--history", artifact + ":v2"))).contains("lacks", "\"model\"");
-        assertThat(dora.run("versions", artifact + "/model").out()).containsPattern("v2 .* no");
+        ok(push(ben, bens));
+
+        Map.of("plan", "plan", "notes", artifact, "test/a", "new test/a", "train/c", "new train/c")
+                .forEach((path, text) -> assertThat(read(ben, artifact + ":v3/" + path, "--history"))
+                        .isEqualTo(text));
     }
 
     @Test
