@@ -80,7 +80,9 @@ public final class Supersession implements Closeable {
         Superseded all = whole.superseded();
         if (all == null || all.setAside().count() == 0 || request.destination().conflictLabel() != null) return whole;
         throw ErrorCode.FILE_EXISTS.exception(
-                request.target() + " is updated, but you saved files while they were being replaced. Yours are kept as "
+                request.target()
+                        + " is updated, but you saved files while they were being replaced, or may still be saving them."
+                        + " Yours are kept as "
                         + all.setAside().names(),
                 "merge each into the file beside it, and then delete it");
     }

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
@@ -125,10 +126,11 @@ public final class FileTarget implements JobTarget {
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS))
             throw ErrorCode.FILE_EXISTS.exception(
                     target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
-        if (request.destination().force() && isInUse(target))
-            throw ErrorCode.FILE_EXISTS.exception(
-                    "a program has " + target + " " + FilesInUse.USE + ", or it has a \"-wal\" file",
-                    Advice.toRepeat("close it in that program, and repeat the command"));
+        try {
+            if (request.destination().force()) requireUnused(target);
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        }
         if (request.destination().force() || request instanceof FetchRequest.Chunks) return;
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS) || request.left().hasItsName()) return;
 
@@ -137,14 +139,19 @@ public final class FileTarget implements JobTarget {
                 "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
     }
 
-    private boolean isInUse(Path target) throws StoreException {
-        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return false;
+    private void requireUnused(Path target) throws StoreException {
+        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return;
         FileUsage usage = FileUsage.current();
         usage.expect(Stream.of(target));
         FilesInUse files = new FilesInUse(usage, /* base= */ null);
         boolean isInUse = files.contains(request.fileName(), target);
         files.requireKnown(target);
-        return isInUse;
+        if (isInUse)
+            throw new StoreException(
+                    StoreException.Kind.EXISTS,
+                    target,
+                    "a program has " + target + " " + FilesInUse.USE + ", or it has a \"-wal\" file",
+                    Advice.toRepeat("close it in that program, and repeat the command"));
     }
 
     /** With {@code --force} an existing file is no error, but it may be the wanted one. Partial data takes precedence. */
@@ -199,7 +206,10 @@ public final class FileTarget implements JobTarget {
                     : new DownloadTarget.ToFile(force);
             DownloadSummary summary;
             try (OverwrittenFile former = new OverwrittenFile(history, request.contentId(), listener)) {
-                part.replaceBy(former::replace);
+                part.replaceBy((finished, target) -> {
+                    requireUnused(target); // a program may have opened it during the download
+                    former.replace(finished, target);
+                });
                 summary = new DeltaTransfer(transfers, part, job, listener).run(plan, aligner, end);
             }
             FetchReport report = FetchReports.of(part, summary, foundBytes);

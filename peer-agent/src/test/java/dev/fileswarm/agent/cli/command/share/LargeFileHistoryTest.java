@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
@@ -20,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -310,6 +312,28 @@ class LargeFileHistoryTest extends TwoWritersFixture {
             ok(ben.run("withdraw", "--forget", "ben/overwritten-files"));
             assertThat(folder.resolve("disk").toFile().list()).containsExactly("cut.mp4");
         }
+    }
+
+    @Test
+    void a_file_that_a_program_opens_during_the_download_is_not_overwritten() throws Exception {
+        ok(anna.run("offer", Files.writeString(folder.resolve("late.db"), "new").toString()));
+        Path target = Files.writeString(folder.resolve("parent/late.db"), "mine");
+        List<Process> writers = new CopyOnWriteArrayList<>();
+        homes.tracker().beforeAnswering = request -> {
+            boolean hasBegun = target.getParent().toFile().list((_, name) -> name.endsWith(".part")).length > 0;
+            if (hasBegun && writers.isEmpty())
+                writers.add(assertDoesNotThrow(() -> new ProcessBuilder("cat")
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(target.toFile()))
+                        .start()));
+        };
+        try {
+            assertThat(failed(ben.run("get", "late.db", "-o", target.toString(), "--force")))
+                    .contains("a program has " + target);
+        } finally {
+            homes.tracker().beforeAnswering = _ -> {};
+            writers.forEach(Process::destroy);
+        }
+        assertThat(target).hasContent("mine");
     }
 
     @Test
