@@ -276,8 +276,9 @@ public final class Intake {
             List<Leaving> rest = files.stream().filter(this::isRefused).toList();
             if (rest.isEmpty()) return;
             try {
-                if (FileInspector.current().isSameDisk(parent, folder))
-                    store.shelves().use(parent, shelf -> moveTo(shelf, rest));
+                if (!FileInspector.current().isSameDisk(parent, folder)) continue;
+                store.shelves().use(parent, shelf -> moveTo(shelf, rest));
+                store.trim(parent); // not while it holds this shelf, since it sweeps the others too
             } catch (ClosedByInterruptException e) {
                 throw e;
             } catch (IOException e) {
@@ -299,7 +300,6 @@ public final class Intake {
         } finally {
             if (moved < files.size()) store.retract(origin.artifact(), records.subList(moved, records.size()), shelf);
         }
-        store.trim(shelf.path());
     }
 
     private void move(Leaving file, Path subfolder) throws IOException {
