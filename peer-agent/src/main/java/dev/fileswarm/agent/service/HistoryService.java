@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 public interface HistoryService {
     HistoryUsage usage() throws AgentException, IOException;
 
+    /** Frees old files for a write that the agent does not make itself. Fails as a full disk does if that needs the room of recent ones. */
+    void makeRoom(String folder, long neededBytes) throws AgentException, IOException;
+
     /** Returns the versions of an artifact that history lists, newest first. */
     List<HeldVersion> versions(Reference artifact) throws AgentException, IOException;
 

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -29,14 +30,17 @@ public final class ImportFolder implements AutoCloseable {
 
     private final Path path;
     private final FileChannel lock;
+    private final HistoryService history;
 
-    private ImportFolder(Path path, FileChannel lock) {
+    private ImportFolder(Path path, FileChannel lock, HistoryService history) {
+        this.history = history;
         this.path = path;
         this.lock = lock;
     }
 
     /** Locks the artifact's folder below the parent, or fails if another import holds it. */
-    public static ImportFolder lock(Path parent, ArtifactName artifact) throws AgentException, IOException {
+    public static ImportFolder lock(Path parent, ArtifactName artifact, HistoryService history)
+            throws AgentException, IOException {
         PrivateFiles.createFolder(parent);
         String name = artifact.value();
         FileChannel lock = FileChannel.open(
@@ -47,7 +51,7 @@ public final class ImportFolder implements AutoCloseable {
         } finally {
             if (!isLocked) lock.close();
         }
-        if (isLocked) return new ImportFolder(parent.resolve(name), lock);
+        if (isLocked) return new ImportFolder(parent.resolve(name), lock, history);
         throw ErrorCode.FILE_IN_USE.exception(
                 "another import of " + artifact + " is running", "wait until it has finished");
     }
@@ -84,8 +88,7 @@ public final class ImportFolder implements AutoCloseable {
     }
 
     /** Takes the sizes of the files by path. Keeps what earlier runs left of them, deletes everything else, and checks that the rest will fit. */
-    public void prepare(Map<String, Long> sizes) throws IOException {
-
+    public void prepare(Map<String, Long> sizes) throws AgentException, IOException {
         Set<String> wantedFolders = new HashSet<>(Set.of(""));
         for (String file : sizes.keySet()) {
             String folder = TreePaths.parent(file);
@@ -106,8 +109,10 @@ public final class ImportFolder implements AutoCloseable {
                 }
             }
         }
-        DiskRoom.require(
-                path, sizes.values().stream().mapToLong(Long::longValue).sum() - presentBytes);
+        long neededBytes = sizes.values().stream().mapToLong(Long::longValue).sum() - presentBytes;
+        if (!DiskRoom.fits(path, neededBytes))
+            history.makeRoom(path.toAbsolutePath().toString(), neededBytes);
+        DiskRoom.require(path, neededBytes);
         for (String folder : wantedFolders)
             Files.createDirectories(PathNames.current().locate(path, folder));
     }

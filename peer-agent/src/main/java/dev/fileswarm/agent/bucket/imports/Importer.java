@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.folder.working.FolderScans;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
@@ -43,6 +44,7 @@ public final class Importer {
     private static final List<String> EXCLUDE_NOTHING = List.of("!*");
 
     private final TreesService trees;
+    private final HistoryService history;
     private final ReadersService readerLists;
     private final List<String> readers;
     private final PeerName self;
@@ -70,6 +72,7 @@ public final class Importer {
             ImportListener listener) {
 
         this.trees = agent.trees();
+        this.history = agent.history();
         this.readerLists = agent.readers();
         this.readers = readers;
         this.self = self;
@@ -87,7 +90,7 @@ public final class Importer {
     /** Checks that this machine may push to the target, and locks the folder for its files. */
     public ImportFolder begin(PushTarget target) throws AgentException, IOException, InterruptedException {
         trees.checkRollout(new RolloutRequest(artifactOf(target).latest(), target.tag(), target.strategy()));
-        return ImportFolder.lock(importsFolder, target.name());
+        return ImportFolder.lock(importsFolder, target.name(), history);
     }
 
     public EarlierImports earlier(PushTarget target) throws AgentException, IOException, InterruptedException {

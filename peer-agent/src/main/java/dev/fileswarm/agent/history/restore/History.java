@@ -103,6 +103,11 @@ public final class History implements HistoryService {
     }
 
     @Override
+    public void makeRoom(String folder, long neededBytes) throws IOException {
+        restorer.recorder().makeRoom(Path.of(folder), neededBytes);
+    }
+
+    @Override
     public List<HeldVersion> versions(Reference artifact) throws AgentException, IOException {
         try (HeldFiles held = restorer.open(nameOf(artifact))) {
             return PathStates.of(held, "").versions();

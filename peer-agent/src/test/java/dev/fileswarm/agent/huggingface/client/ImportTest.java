@@ -246,7 +246,8 @@ class ImportTest {
         assertThat(run("@" + "a".repeat(40)).err()).contains("another commit");
         try (var _ = ImportFolder.lock(
                 anna.home().resolve("imports"),
-                HubSource.parse("hf://" + repository).repository().artifactName())) {
+                HubSource.parse("hf://" + repository).repository().artifactName(),
+                null)) {
             assertThat(run("").err()).contains("another import");
         }
         assertThat(downloadFolder()).doesNotExist();

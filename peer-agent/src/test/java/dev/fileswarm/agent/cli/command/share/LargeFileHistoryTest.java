@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.displaced.StepProbe;
+import dev.fileswarm.agent.huggingface.client.StandInHub;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import java.io.Closeable;
@@ -242,6 +243,33 @@ class LargeFileHistoryTest extends TwoWritersFixture {
             failed(get(ben, copy));
             ok(get(ben, copy, "--allow", "history"));
             ok(ben.run("withdraw", "--forget", artifact));
+        }
+    }
+
+    @Test
+    void a_snapshot_and_an_import_get_the_room_of_older_files() throws Exception {
+        ok(anna.run("offer", Files.writeString(folder.resolve("tiny"), "new").toString()));
+        try (SmallDisk _ = mount(32);
+                StandInHub hub = new StandInHub()) {
+            CommandLineRunner gus = new CommandLineRunner(folder.resolve("disk"))
+                    .with("FILESWARM_TRACKER", homes.tracker().url())
+                    .with("HF_ENDPOINT", hub.url());
+            ok(gus.run("register", "gus"));
+            homes.start(gus, "gus");
+            for (int seed = 1; seed <= 6; seed++) {
+                Path target = Files.write(folder.resolve("disk/data"), TestTree.randomBytes(seed, 4 << 20));
+                ok(gus.run("get", "tiny", "-o", target.toString(), "--force"));
+            }
+            hub.commit("org/model", "main", Map.of("weights.txt", "w".repeat(9 << 20)));
+
+            ok(gus.run("import", "hf://org/model"));
+            Path data = Files.write(folder.resolve("data"), TestTree.randomBytes(7, 9 << 20));
+            ok(gus.run("push", data.toString(), "--snapshot"));
+
+            Files.write(data, TestTree.randomBytes(8, 9 << 20));
+            assertThat(failed(gus.run("push", data.toString(), "--snapshot")))
+                    .contains("only if history gives up", "gus/overwritten-files/data");
+            homes.stop(gus);
         }
     }
 
