@@ -17,14 +17,10 @@ import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.download.transfer.JobTarget;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.transfer.Transfers;
-import dev.fileswarm.agent.history.HistoryRecorder;
-import dev.fileswarm.agent.history.HistoryRoom;
-import dev.fileswarm.agent.history.OverwrittenFile;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
@@ -59,6 +55,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class FileTarget implements JobTarget {
     private static final Logger log = LoggerFactory.getLogger(FileTarget.class);
+    private static final Advice CLOSE_IT = Advice.toRepeat("close it in that program, and repeat the command");
 
     /** Refuses a request that would build on private files, which the download could pass on. */
     public interface PrivacyCheck {
@@ -69,7 +66,7 @@ public final class FileTarget implements JobTarget {
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final DiskRoom room;
-    private final HistoryRecorder history;
+    private final FileHistory history;
     private final PrivacyCheck privacy;
 
     public FileTarget(
@@ -77,7 +74,7 @@ public final class FileTarget implements JobTarget {
             UnfinishedFiles unfinished,
             Transfers transfers,
             DiskRoom room,
-            HistoryRecorder history,
+            FileHistory history,
             PrivacyCheck privacy) {
         this.request = request;
         this.unfinished = unfinished;
@@ -126,11 +123,8 @@ public final class FileTarget implements JobTarget {
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS))
             throw ErrorCode.FILE_EXISTS.exception(
                     target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
-        try {
-            if (request.destination().force()) requireUnused(target);
-        } catch (StoreException e) {
-            throw DiskProblems.of(e);
-        }
+        if (request.destination().force() && isInUse(target))
+            throw ErrorCode.FILE_EXISTS.exception(describeUse(target), CLOSE_IT);
         if (request.destination().force() || request instanceof FetchRequest.Chunks) return;
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS) || request.left().hasItsName()) return;
 
@@ -139,19 +133,18 @@ public final class FileTarget implements JobTarget {
                 "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
     }
 
-    private void requireUnused(Path target) throws StoreException {
-        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return;
+    private static String describeUse(Path target) {
+        return "a program has " + target + " " + FilesInUse.USE + ", or it has a \"-wal\" file";
+    }
+
+    private boolean isInUse(Path target) throws StoreException {
+        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return false;
         FileUsage usage = FileUsage.current();
         usage.expect(Stream.of(target));
         FilesInUse files = new FilesInUse(usage, /* base= */ null);
         boolean isInUse = files.contains(request.fileName(), target);
         files.requireKnown(target);
-        if (isInUse)
-            throw new StoreException(
-                    StoreException.Kind.EXISTS,
-                    target,
-                    "a program has " + target + " " + FilesInUse.USE + ", or it has a \"-wal\" file",
-                    Advice.toRepeat("close it in that program, and repeat the command"));
+        return isInUse;
     }
 
     /** With {@code --force} an existing file is no error, but it may be the wanted one. Partial data takes precedence. */
@@ -180,7 +173,7 @@ public final class FileTarget implements JobTarget {
             throws AgentException, IOException, InterruptedException {
         long neededBytes =
                 request.contentId().layout().lengthOf(Plans.wanted(request)) - unfinished.receivedBytes(request);
-        new HistoryRoom(history.store()).make(request, neededBytes, null);
+        history.makeRoom(request, neededBytes);
         PartFile part =
                 unfinished.open(request, PartOpener.ofFile(request), job.isAwaited(), job.cancellable(listener));
         try (DiskRoom.Claim _ =
@@ -205,10 +198,12 @@ public final class FileTarget implements JobTarget {
                     ? new DownloadTarget.InPlace()
                     : new DownloadTarget.ToFile(force);
             DownloadSummary summary;
-            try (OverwrittenFile former = new OverwrittenFile(history, request.contentId(), listener)) {
+            try (FileHistory.Replacement former = history.replacing(request.contentId(), listener)) {
                 part.replaceBy((finished, target) -> {
-                    requireUnused(target); // a program may have opened it during the download
-                    former.replace(finished, target);
+                    // A program may have opened it during the download.
+                    if (isInUse(target))
+                        throw new StoreException(StoreException.Kind.EXISTS, target, describeUse(target), CLOSE_IT);
+                    former.renaming().rename(finished, target);
                 });
                 summary = new DeltaTransfer(transfers, part, job, listener).run(plan, aligner, end);
             }
