@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.store.BulkWriter;
+import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -106,6 +108,13 @@ final class SnapshotWriter implements Closeable {
     @Nullable
     OpenFile begin(TreeEntry.File file) throws IOException {
         if (Disk.current().tryClone(source.locate(file.path()), locate(file))) return null;
+        // The first check has assumed that a file of the same size as before can be linked.
+        Path folder = locate(file).resolveSibling("");
+        if (!DiskRoom.fits(folder, file.sizeBytes())) {
+            long holeBytes =
+                    Holes.of(source.locate(file.path()), file.sizeBytes()).totalBytes();
+            target.room().make(folder, file.sizeBytes() - holeBytes);
+        }
         try (SteadyFile copy = SteadyFile.openOrCreate(locate(file))) {
             copy.resize(file.sizeBytes());
         }
