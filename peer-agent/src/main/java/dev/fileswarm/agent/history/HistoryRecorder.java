@@ -37,6 +37,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Objects;
@@ -149,6 +150,20 @@ public record HistoryRecorder(
             warnOfCopies(journal.root(), outcome.setAside(), listener);
             recoveries.add(realPath, outcome);
         });
+    }
+
+    /** Gives history the files that interrupted updates still hide, so that it can list, restore and erase them. */
+    public void recoverAbandoned() throws IOException {
+        for (Path target : journals.abandonedTargets()) {
+            try {
+                recover(target, event -> log.warn("{}", event));
+            } catch (IOException e) {
+                log.warn("the files that an update has displaced stay hidden in {}: {}", target, e.toString());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("recovering " + target);
+            }
+        }
     }
 
     static void warnOfCopies(Path folder, PathList copies, AgentListener listener) {

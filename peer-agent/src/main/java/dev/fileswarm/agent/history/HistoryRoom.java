@@ -42,8 +42,7 @@ public record HistoryRoom(HistoryStore store) {
         Optional<RecentFiles> recent = store.giveWay(disk, neededBytes, isAllowed);
         if (recent.isPresent())
             throw ErrorCode.HISTORY_IN_THE_WAY.exception(
-                    describe(disk, neededBytes, recent.get()),
-                    Advice.of("free some space, or add --allow history to give up as many of them as it takes"));
+                    describe(disk, neededBytes, recent.get()), Advice.of("free some space, or add --allow history"));
     }
 
     /** For a write that has nobody to ask. It fails as on a full disk. */
@@ -60,7 +59,7 @@ public record HistoryRoom(HistoryStore store) {
 
     private static String describe(Path folder, long neededBytes, RecentFiles recent) {
         return PlainFiles.size(neededBytes) + " fit into " + folder
-                + " only if history gives up files that were replaced in the past day: "
-                + recent.paths().names(MAX_NAMED) + " (" + PlainFiles.size(recent.bytes()) + ")";
+                + " only if history gives up some of the files that were replaced in the past day: "
+                + recent.paths().names(MAX_NAMED) + " (" + PlainFiles.size(recent.bytes()) + " in all)";
     }
 }

@@ -115,6 +115,7 @@ record DownloadServices(
                 new Journals(settings.file(HomeFile.STORE)),
                 new Recoveries(),
                 settings.name());
+        recorder.store().tidy();
         Restorer restorer = new Restorer(recorder);
         TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners, restorer);
         HeldTrees held = new HeldTrees(storage.library(), storage.trees());
@@ -147,7 +148,13 @@ record DownloadServices(
                 unfinished, transfers, indexes, held, settings.room(), new HistoryRoom(recorder.store()));
         Function<FetchRequest, JobTarget> targets = request -> request instanceof FetchRequest.Tree tree
                 ? new TreeTarget(tree, indexes, held, fetcher, seeder, restorer, lostVersions)
-                : new FileTarget(request, unfinished, transfers, settings.room(), new OfferedFileHistory(recorder), held::requireNoPrivateBase);
+                : new FileTarget(
+                        request,
+                        unfinished,
+                        transfers,
+                        settings.room(),
+                        new OfferedFileHistory(recorder),
+                        held::requireNoPrivateBase);
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
         JobManager jobs = opened.add(new JobManager(
                 storage.catalogue(), targets, formerFiles, unfinished, line, storage.shares()::seeded, log::say));

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.download.file.FileHistory;
-import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.agent.history.HistoryRecorder;
+import dev.fileswarm.agent.history.HistoryRoom;
 import dev.fileswarm.agent.history.OverwrittenFile;
 import dev.fileswarm.agent.service.download.FetchRequest;
-import dev.fileswarm.agent.history.HistoryRecorder;
-import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.history.HistoryRoom;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;

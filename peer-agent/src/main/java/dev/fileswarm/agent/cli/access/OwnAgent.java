@@ -145,7 +145,7 @@ public final class OwnAgent {
                 .orElse(defaultBytes);
     }
 
-    private static HistorySize historySize(Config config) {
+    public static HistorySize historySize(Config config) {
         String key = "history-size";
         return config.text(key).isEmpty() ? HistorySize.DEFAULT : HistorySize.of(size(config, key, 0));
     }

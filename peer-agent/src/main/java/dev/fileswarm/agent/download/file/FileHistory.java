@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.download.file;
 
-import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.agent.content.store.SteadyFile;
-import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;

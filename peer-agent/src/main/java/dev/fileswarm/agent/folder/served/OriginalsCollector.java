@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.folder.served;
 
-import dev.fileswarm.agent.content.tree.PathFilter;
-import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.File;

@@ -184,7 +184,9 @@ public final class TreeSeeder {
             Optional<LocalBytes> edited = arrival.caching().get();
             boolean isCached = edited.isPresent() && arrival.isWhole();
             if (isCached) Files.createDirectory(folder.cache());
-            else if (edited.isPresent()) new OriginalsCollector(trees, arrival.request(), arrival.target(), folder).collect(arrival.index(), arrival.present());
+            else if (edited.isPresent())
+                new OriginalsCollector(trees, arrival.request(), arrival.target(), folder)
+                        .collect(arrival.index(), arrival.present());
             boolean isWholeVersion =
                     arrival.request().hardLinks() != null && arrival.present().selectsAll();
             if (isWholeVersion) folder.syncExceptManifest();

@@ -109,7 +109,7 @@ public final class History implements HistoryService {
 
     @Override
     public List<HeldVersion> versions(Reference artifact) throws AgentException, IOException {
-        try (HeldFiles held = restorer.open(nameOf(artifact))) {
+        try (HeldFiles held = open(nameOf(artifact))) {
             return PathStates.of(held, "").versions();
         }
     }
@@ -129,7 +129,7 @@ public final class History implements HistoryService {
 
     @Override
     public List<PathRevision> revisions(Reference artifact, String path) throws AgentException, IOException {
-        try (HeldFiles held = restorer.open(nameOf(artifact))) {
+        try (HeldFiles held = open(nameOf(artifact))) {
             for (String spelling : Spellings.of(path)) {
                 List<PathRevision> found = PathStates.of(held, spelling).revisions();
                 if (!found.isEmpty()) return found;
@@ -148,6 +148,7 @@ public final class History implements HistoryService {
 
     /** Returns the artifact and the file. */
     private Map.Entry<ArtifactId, KeptFile> find(String idPrefix) throws AgentException, IOException {
+        restorer.recorder().recoverAbandoned();
         Map<String, Map.Entry<ArtifactId, KeptFile>> byContent = new TreeMap<>();
         for (ArtifactId artifact : store.artifacts())
             store.records(artifact).files().stream()
@@ -182,14 +183,14 @@ public final class History implements HistoryService {
             throws AgentException, IOException, InterruptedException {
         if (request instanceof FetchRequest.Tree version) {
             ArtifactVersion listed = resolve(version.tree().reference());
-            try (HeldFiles held = restorer.open(listed.artifact());
+            try (HeldFiles held = open(listed.artifact());
                     Excerpt excerpt = Excerpt.of(held, version.tree())) {
                 return action.run(excerpt);
             }
         }
         Map.Entry<ArtifactId, KeptFile> found = find(request.content());
         KeptFile kept = found.getValue();
-        try (HeldFiles held = restorer.open(found.getKey());
+        try (HeldFiles held = open(found.getKey());
                 Excerpt excerpt = Excerpt.of(
                         held,
                         List.of(kept.file()),
@@ -202,7 +203,7 @@ public final class History implements HistoryService {
 
     @Override
     public List<DeletedFile> deletedFiles(FolderStatus folder) throws AgentException, IOException {
-        try (HeldFiles held = restorer.open(folder.artifact())) {
+        try (HeldFiles held = open(folder.artifact())) {
             return MissingFile.findIn(folder, held, _ -> true).stream()
                     .map(MissingFile::describe)
                     .toList();
@@ -212,7 +213,7 @@ public final class History implements HistoryService {
     @Override
     public FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        try (HeldFiles held = restorer.open(folder.artifact());
+        try (HeldFiles held = open(folder.artifact());
                 Excerpt excerpt = new DeletedPaths(held, folder, paths).excerpt(this::lacking)) {
             Path path = Path.of(folder.path());
             return restorer.write(
@@ -240,12 +241,18 @@ public final class History implements HistoryService {
 
     @Override
     public boolean forget(Reference reference) throws AgentException, IOException {
+        restorer.recorder().recoverAbandoned();
         ArtifactId artifact = nameOf(reference);
         links.endLinksTo(artifact, reference.selector());
         links.review(artifact);
         return reference.selector() instanceof Reference.Version version
                 ? store.erase(artifact, version.number())
                 : store.erase(artifact);
+    }
+
+    private HeldFiles open(ArtifactId artifact) throws IOException {
+        restorer.recorder().recoverAbandoned();
+        return restorer.open(artifact);
     }
 
     /** Without an owner, a reference means the only artifact of that name in history, or else this peer's. */

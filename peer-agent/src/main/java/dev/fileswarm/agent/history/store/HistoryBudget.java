@@ -113,19 +113,17 @@ final class HistoryBudget {
         excessBytes.clear();
     }
 
-    HistoryUsage usage(HistoryDisk home) throws IOException {
+    HistoryUsage usage(long budgetBytes) throws IOException {
         Count all = count();
-        Map<Long, Long> budgets = new HashMap<>(Map.of(home.id(), size.onDiskOf(home.totalBytes())));
         List<HistoryUsage.Elsewhere> elsewhere = new ArrayList<>();
         for (Shelves.Shelf shelf : shelves.all()) {
             Long bytes = all.bytesByPlace.get(shelf.name());
-            if (bytes == null) continue;
-            budgets.putIfAbsent(shelf.disk(), size.onDiskOf(shelf.diskBytes()));
-            elsewhere.add(new HistoryUsage.Elsewhere(shelf.path().toString(), bytes));
+            if (bytes != null)
+                elsewhere.add(new HistoryUsage.Elsewhere(shelf.path().toString(), bytes));
         }
         return new HistoryUsage(
                 all.bytesByPlace.values().stream().mapToLong(Long::longValue).sum(),
-                budgets.values().stream().mapToLong(Long::longValue).sum(),
+                budgetBytes,
                 all.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(all.oldestMillis),
                 elsewhere);
     }

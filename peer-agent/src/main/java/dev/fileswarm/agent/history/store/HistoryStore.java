@@ -72,9 +72,13 @@ public final class HistoryStore {
     @GuardedBy("this")
     private final HistoryBudget budget;
 
-    /** Deletes what a killed agent has left half done. */
-    public HistoryStore(Path storeFolder, HistorySize size, DiskRoom room, InstantSource time, Supplier<List<Pin>> pins)
-            throws IOException {
+    /** Only reads, so another process may be using the home. */
+    public static HistoryUsage usageOf(Path storeFolder, HistorySize size) throws IOException {
+        return new HistoryStore(storeFolder, size, DiskRoom.withoutReserve(), InstantSource.system(), List::of).usage();
+    }
+
+    public HistoryStore(
+            Path storeFolder, HistorySize size, DiskRoom room, InstantSource time, Supplier<List<Pin>> pins) {
         this.root = StoreFile.HISTORY.in(storeFolder);
         this.size = size;
         this.shelves = new Shelves(root.resolve("shelves.json"));
@@ -83,6 +87,10 @@ public final class HistoryStore {
         this.clock = new HistoryClock(root.resolve("clock.json"), time);
         this.folders = new HistoryFolders(root, time);
         this.budget = new HistoryBudget(folders, shelves, size, time, clock, pins);
+    }
+
+    /** Deletes what a killed agent has left half done. Call it before any other method. */
+    public void tidy() throws IOException {
         Folders.deleteRecursively(root.resolve("scratch"));
     }
 
@@ -279,7 +287,7 @@ public final class HistoryStore {
     }
 
     public synchronized HistoryUsage usage() throws IOException {
-        return budget.usage(HistoryDisk.of(nearestFolder(), room));
+        return budget.usage(budgetBytes());
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.history.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.layout.OwnFiles;
-import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.platform.files.FileAccess;
@@ -36,7 +35,7 @@ final class Shelves {
      * @param owner tells it from a folder that another account has made under its name
      * @param disk see {@link FileInspector#diskOf}
      */
-    record Shelf(String name, String parent, String owner, long disk, long diskBytes) {
+    record Shelf(String name, String parent, String owner, long disk) {
         Path path() {
             return Path.of(parent, name);
         }
@@ -100,7 +99,7 @@ final class Shelves {
         try {
             FileAccess.current().keepPrivate(path);
             DurableFiles.syncFolder(parent);
-            return refresh(new Shelf(path.getFileName().toString(), parent.toString(), ownerOf(path), 0, 0));
+            return refresh(new Shelf(path.getFileName().toString(), parent.toString(), ownerOf(path), 0));
         } catch (IOException e) {
             Files.delete(path);
             throw e;
@@ -113,8 +112,7 @@ final class Shelves {
                 shelf.name(),
                 shelf.parent(),
                 shelf.owner(),
-                FileInspector.current().diskOf(shelf.path()),
-                DiskRoom.totalBytes(shelf.path()));
+                FileInspector.current().diskOf(shelf.path()));
         if (!all().contains(seen)) replace(shelf.name(), seen);
         return seen;
     }
@@ -124,7 +122,7 @@ final class Shelves {
         Path above = Objects.requireNonNullElse(path.getParent(), path);
         for (Shelf shelf : all()) {
             for (Path parent : List.of(path, above)) {
-                Shelf there = new Shelf(shelf.name(), parent.toString(), shelf.owner(), 0, 0);
+                Shelf there = new Shelf(shelf.name(), parent.toString(), shelf.owner(), 0);
                 // A copy of the folder has a copy of the shelf, which stays where it is.
                 if (there.isPresent() && (there.parent().equals(shelf.parent()) || !shelf.isPresent())) refresh(there);
             }

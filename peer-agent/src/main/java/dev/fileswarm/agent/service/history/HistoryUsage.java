@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The size of history, and how far back it reaches.
  *
- * @param budgetBytes that of the home's disk and of each other disk that has files; 0 if history is switched off
+ * @param budgetBytes that of the home's disk; 0 if history is switched off
  * @param since when its oldest file was superseded; null if it has none
  * @param elsewhere the parts of it that lie outside the home
  */

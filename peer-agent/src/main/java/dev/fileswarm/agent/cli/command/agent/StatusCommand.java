@@ -8,14 +8,17 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.folder.served.StoredTrees;
+import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.ServedTree;
@@ -23,6 +26,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.history.HistoryUsage;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -100,8 +104,14 @@ public final class StatusCommand extends Command {
             return; // it has just ended
         }
         fields.put("history", RecordFields.of(usage));
+        printHistory(usage);
+    }
+
+    private void printHistory(HistoryUsage usage) {
         if (usage.since() == null) return;
-        output().line("history: " + Sizes.of(usage.bytes()) + " of " + Sizes.of(usage.budgetBytes()) + ", back to "
+        // Each disk has its own budget.
+        String budget = usage.elsewhere().isEmpty() ? " of " + Sizes.of(usage.budgetBytes()) : "";
+        output().line("history: " + Sizes.of(usage.bytes()) + budget + ", back to "
                 + Times.local(usage.since().toString()));
         for (HistoryUsage.Elsewhere part : usage.elsewhere())
             output().line("  " + Sizes.of(part.bytes()) + " of it in " + Printable.escaped(part.path()));
@@ -126,7 +136,25 @@ public final class StatusCommand extends Command {
         SharedHome.describe(home()).ifPresent(output()::warn);
         output().line("the agent is not running");
         WatchReport.of(invocation()).print(output());
-        output().result(Map.of("running", false, "home", home().folder()));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("running", false);
+        fields.put("home", home().folder());
+        storedHistory().filter(usage -> usage.since() != null).ifPresent(usage -> {
+            fields.put("history", RecordFields.of(usage));
+            printHistory(usage);
+        });
+        output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** A plain {@code get} fills history without leaving an agent behind. */
+    private Optional<HistoryUsage> storedHistory() {
+        try {
+            return Optional.of(HistoryStore.usageOf(
+                    home().file(HomeFile.STORE),
+                    OwnAgent.historySize(invocation().config())));
+        } catch (IOException | CommandFailure e) {
+            return Optional.empty(); // doctor reports a home or settings that cannot be read
+        }
     }
 }

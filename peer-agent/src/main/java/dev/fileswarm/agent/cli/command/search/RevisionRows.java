@@ -34,6 +34,11 @@ final class RevisionRows {
         if (isCut) output.note("there are older versions; --limit N shows more");
         if (revisions.stream().limit(limit).anyMatch(revision -> revision.skippedFrom() != null))
             output.note("\"?\": this machine lacks the versions just before that one, which may have made the change");
+        if (revisions.stream()
+                .limit(limit)
+                .anyMatch(revision -> !revision.restorable() && revision.change() != PathRevision.Change.REMOVED))
+            output.note(
+                    "\"no\": a machine that has received the next version may have kept it; run this command there");
         revisions.stream()
                 .skip(revisions.size() > 1 && revisions.getFirst().version() != null ? 1 : 0)
                 .filter(PathRevision::restorable)

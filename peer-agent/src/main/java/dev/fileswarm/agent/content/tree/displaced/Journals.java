@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -48,17 +49,33 @@ public final class Journals {
 
     /** Recovers the updates of a real path, and those in and around it. Waits for one that is still running. */
     public void recover(Path path, Recovery recovery) throws IOException, InterruptedException {
-        if (!Files.isDirectory(folder)) return;
-        List<Path> files;
-        try (Stream<Path> children = Files.list(folder)) {
-            files = children.toList();
-        }
-        for (Path file : files) {
+        for (Path file : list()) {
             try {
                 recover(file, path, recovery);
             } catch (NoSuchFileException e) {
                 if (Files.exists(file)) throw e; // otherwise its update has just finished
             }
+        }
+    }
+
+    /** The targets of the updates that were cut short, and whose files history has yet to get. */
+    public List<Path> abandonedTargets() throws IOException {
+        List<Path> targets = new ArrayList<>();
+        for (Path file : list()) {
+            try {
+                Journal.Header header = locks.isHeld(file) ? null : Journal.headerOf(file);
+                if (header != null && header.terms().artifact() != null) targets.add(Path.of(header.target()));
+            } catch (NoSuchFileException e) {
+                // Its update has just finished.
+            }
+        }
+        return targets;
+    }
+
+    private List<Path> list() throws IOException {
+        if (!Files.isDirectory(folder)) return List.of();
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.toList();
         }
     }
 

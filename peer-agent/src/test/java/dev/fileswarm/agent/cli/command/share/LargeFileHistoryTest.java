@@ -104,6 +104,8 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                 .containsPattern("v8 .* no: out of room")
                 .containsPattern("v6 .* yes");
         assertThat(failed(dora.run("get", "--history", artifact + ":v8"))).contains("\"film\" (gone for want of room)");
+        homes.stop(dora);
+        assertThat(dora.run("status").out()).contains("history: 4.", "of 1.0 MiB");
     }
 
     @Test
@@ -119,6 +121,7 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                 .contains("lacks files of erin/erins:v1: \"plan\"")
                 .doesNotContain("room", "space", " age");
         assertThat(erin.run("versions", "erin/erins/plan").out()).doesNotContain("room");
+        assertThat(ok(erin.run("versions", "erin/erins/plan"))).contains("run this command there");
     }
 
     @Test
@@ -202,6 +205,9 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                     get(ben, copy);
                 }
 
+                // History needs no further update to restore or erase what that one has displaced.
+                assertThat(restore(ben, "v" + version + "/film")).hasSameBinaryContentAs(film);
+                assertThat(copy.toFile().list()).noneMatch(name -> name.startsWith(".displaced"));
                 ok(get(ben, copy));
 
                 assertThat(copy.toFile().list()).containsExactlyInAnyOrder("film", "notes", "plan", "test", "train");
@@ -256,20 +262,23 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                     .with("HF_ENDPOINT", hub.url());
             ok(gus.run("register", "gus"));
             homes.start(gus, "gus");
-            for (int seed = 1; seed <= 6; seed++) {
-                Path target = Files.write(folder.resolve("disk/data"), TestTree.randomBytes(seed, 4 << 20));
-                ok(gus.run("get", "tiny", "-o", target.toString(), "--force"));
+            try {
+                for (int seed = 1; seed <= 6; seed++) {
+                    Path target = Files.write(folder.resolve("disk/data"), TestTree.randomBytes(seed, 4 << 20));
+                    ok(gus.run("get", "tiny", "-o", target.toString(), "--force"));
+                }
+                hub.commit("org/model", "main", Map.of("weights.txt", "w".repeat(9 << 20)));
+
+                ok(gus.run("import", "hf://org/model"));
+                Path data = Files.write(folder.resolve("data"), TestTree.randomBytes(7, 9 << 20));
+                ok(gus.run("push", data.toString(), "--snapshot"));
+
+                Files.write(data, TestTree.randomBytes(8, 9 << 20));
+                assertThat(failed(gus.run("push", data.toString(), "--snapshot")))
+                        .contains("only if history gives up", "gus/overwritten-files/data");
+            } finally {
+                homes.stop(gus);
             }
-            hub.commit("org/model", "main", Map.of("weights.txt", "w".repeat(9 << 20)));
-
-            ok(gus.run("import", "hf://org/model"));
-            Path data = Files.write(folder.resolve("data"), TestTree.randomBytes(7, 9 << 20));
-            ok(gus.run("push", data.toString(), "--snapshot"));
-
-            Files.write(data, TestTree.randomBytes(8, 9 << 20));
-            assertThat(failed(gus.run("push", data.toString(), "--snapshot")))
-                    .contains("only if history gives up", "gus/overwritten-files/data");
-            homes.stop(gus);
         }
     }
 
