@@ -567,7 +567,11 @@ class TreeUpdatesTest {
         assertThat(target).hasBinaryContent(content);
         assertThat(report.bytes()).isEqualTo(32 * KIB);
         assertThat(report.reusedBytes()).isEqualTo(content.length - 32 * KIB);
-        assertThat(events).noneMatch(AgentEvent.Note.class::isInstance);
+        assertThat(events)
+                .filteredOn(AgentEvent.Note.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("to get the former \"tree\" back");
     }
 
     @Test
