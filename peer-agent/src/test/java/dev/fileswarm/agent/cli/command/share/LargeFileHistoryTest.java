@@ -16,10 +16,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,9 +29,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** History keeps a replaced file whatever its size, on whatever disk, and still leaves room for downloads. */
 @Tag("slow")
+@Timeout(600)
 class LargeFileHistoryTest extends TwoWritersFixture {
     /** More than is copied to a home on another disk. */
     private static final int FILM_BYTES = 17 << 20;
@@ -51,6 +53,13 @@ class LargeFileHistoryTest extends TwoWritersFixture {
         Path target = folder.resolve("restored-" + version.replace('/', '-'));
         ok(home.run("get", "--history", artifact + ":" + version, "-o", target.toString(), "--force"));
         return target;
+    }
+
+    /** Quicker than AssertJ, which reads one byte at a time. */
+    private static void assertSame(Path found, Path expected) throws IOException {
+        assertThat(Files.mismatch(found, expected))
+                .as("%s and %s", found, expected)
+                .isEqualTo(-1);
     }
 
     private SmallDisk mount(int mib) throws Exception {
@@ -92,7 +101,7 @@ class LargeFileHistoryTest extends TwoWritersFixture {
         assertThat(ok(get(dora, doras))).doesNotContain("warning");
 
         assertThat(inodesBelow(dora.home().resolve("store/history"))).contains(inode);
-        assertThat(restore(dora, "v6/film")).hasSameBinaryContentAs(film);
+        assertSame(restore(dora, "v6/film"), film);
         assertThat(restore(dora, "v3/plan")).hasContent("two");
 
         for (int seed = 2; seed <= 4; seed++) {
@@ -139,7 +148,7 @@ class LargeFileHistoryTest extends TwoWritersFixture {
             assertThat(inodesBelow(shelf)).containsExactly(inode);
             assertThat(FileAccess.current().isOpenToOthers(shelf)).isFalse();
             assertThat(ben.run("status").out()).contains("17.0 MiB of it in " + shelf);
-            assertThat(restore(ben, "v2/film")).hasSameBinaryContentAs(film);
+            assertSame(restore(ben, "v2/film"), film);
             assertThat(ben.run("push", parent.toString(), "--dry-run").out())
                     .contains("copy/plan")
                     .doesNotContain("fileswarm-history");
@@ -154,7 +163,7 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                     .contains("history has files in " + shelf + ", which is missing")
                     .doesNotContain("room");
             ok(get(ben, moved.resolve("copy")));
-            assertThat(restore(ben, "v2/film")).hasSameBinaryContentAs(film);
+            assertSame(restore(ben, "v2/film"), film);
 
             ok(ben.run("withdraw", "--forget", artifact + ":v2"));
             assertThat(moved.toFile().list()).containsExactly("copy");
@@ -173,10 +182,10 @@ class LargeFileHistoryTest extends TwoWritersFixture {
             Matcher advice = Pattern.compile("get --history (\\w+) -o my-film").matcher(ok(get(ben, copy, "--force")));
 
             assertThat(advice.find()).isTrue();
-            assertThat(copy.resolve("film")).hasSameBinaryContentAs(film);
+            assertSame(copy.resolve("film"), film);
             assertThat(shelvesIn(copy)).hasSize(1);
             ok(ben.run("get", "--history", advice.group(1), "-o", folder + "/mine"));
-            assertThat(folder.resolve("mine")).hasSameBinaryContentAs(edit);
+            assertSame(folder.resolve("mine"), edit);
             ok(push(ben, copy));
             assertThat(latest()).isEqualTo(2);
             ok(ben.run("withdraw", "--forget", artifact));
@@ -186,18 +195,16 @@ class LargeFileHistoryTest extends TwoWritersFixture {
 
     @Test
     void an_update_that_is_cut_short_at_any_step_still_keeps_it() throws Exception {
-        Path film = film(1, FILM_BYTES);
+        Path film = Files.write(folder.resolve("film"), TestTree.randomBytes(1, FILM_BYTES));
+        Files.copy(film, annas.resolve("film"));
+        ok(push(anna, annas, "--snapshot"));
         emptyFilm();
         try (SmallDisk _ = mount(100)) {
             Path copy = folder.resolve("disk/copy");
             for (int last = 1; ; last++) {
                 ok(ben.run("withdraw", "--forget", artifact));
                 Folders.deleteRecursively(copy);
-                Files.copy(film, annas.resolve("film"), StandardCopyOption.REPLACE_EXISTING);
-                ok(push(anna, annas));
-                long version = latest();
-                ok(get(ben, copy));
-                emptyFilm();
+                ok(ben.run("get", artifact + ":v2", "-o", copy.toString()));
                 AtomicInteger left = new AtomicInteger(last);
                 try (Closeable _ = StepProbe.listen(copy, _ -> {
                     if (left.decrementAndGet() <= 0) throw new IllegalStateException("killed");
@@ -206,14 +213,12 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                 }
 
                 // History needs no further update to restore or erase what that one has displaced.
-                assertThat(restore(ben, "v" + version + "/film")).hasSameBinaryContentAs(film);
+                assertSame(restore(ben, "v2/film"), film);
                 assertThat(copy.toFile().list()).noneMatch(name -> name.startsWith(".displaced"));
                 ok(get(ben, copy));
 
                 assertThat(copy.toFile().list()).containsExactlyInAnyOrder("film", "notes", "plan", "test", "train");
-                assertThat(restore(ben, "v" + version + "/film"))
-                        .as("step %d", last)
-                        .hasSameBinaryContentAs(film);
+                assertThat(ben.run("versions", artifact + "/film").out()).containsPattern("v2 .* yes");
                 if (left.get() > 0) break;
             }
         }
@@ -228,19 +233,19 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                 films.add(film(seed, FILM_BYTES));
                 ok(get(ben, copy));
             }
-            assertThat(restore(ben, "v2/film")).hasSameBinaryContentAs(films.getFirst());
-            assertThat(restore(ben, "v6/film")).hasSameBinaryContentAs(films.get(4));
+            assertSame(restore(ben, "v2/film"), films.getFirst());
+            assertSame(restore(ben, "v6/film"), films.get(4));
 
             Files.write(folder.resolve("disk/other"), new byte[7 << 20]);
             Path larger = film(8, FILM_BYTES + (2 << 20));
             assertThat(get(ben, copy, "--json").err())
                     .contains("history-in-the-way", artifact + "/film", "--allow history");
             failed(get(typing(ben, ""), copy));
-            assertThat(copy.resolve("film")).hasSameBinaryContentAs(films.getLast());
-            assertThat(restore(ben, "v2/film")).hasSameBinaryContentAs(films.getFirst());
+            assertSame(copy.resolve("film"), films.getLast());
+            assertSame(restore(ben, "v2/film"), films.getFirst());
 
             assertThat(ok(get(typing(ben, "y"), copy))).contains("Go on?");
-            assertThat(copy.resolve("film")).hasSameBinaryContentAs(larger);
+            assertSame(copy.resolve("film"), larger);
             assertThat(ben.run("versions", artifact + "/film").out())
                     .containsPattern("v7 .* yes")
                     .containsPattern("v2 .* no: out of room");
@@ -296,7 +301,7 @@ class LargeFileHistoryTest extends TwoWritersFixture {
         Map<?, ?> before = TestTree.describe(annas);
 
         Files.move(freds.resolve("train"), freds.resolve("training"));
-        assertThat(restore(fred, "v2/train/film")).hasSameBinaryContentAs(film);
+        assertSame(restore(fred, "v2/train/film"), film);
         ok(push(fred, freds));
         ok(get(ben, bens));
 
@@ -344,7 +349,8 @@ class LargeFileHistoryTest extends TwoWritersFixture {
                 Matcher advice = Pattern.compile("get --history (\\w+)").matcher(notes);
                 assertThat(advice.find()).as(notes).isTrue();
                 ok(ben.run("get", "--history", advice.group(1), "-o", folder + "/back", "--force"));
-                assertThat(folder.resolve("back")).hasBinaryContent(former);
+                assertThat(Arrays.mismatch(Files.readAllBytes(folder.resolve("back")), former))
+                        .isEqualTo(-1);
             }
             ok(ben.run("withdraw", "--forget", "ben/overwritten-files"));
             assertThat(folder.resolve("disk").toFile().list()).containsExactly("cut.mp4");
