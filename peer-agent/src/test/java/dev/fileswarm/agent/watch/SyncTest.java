@@ -239,7 +239,7 @@ class SyncTest extends SyncFixture {
         }
         Files.move(folder.resolve("film"), docs.resolve("film"));
         File bens = folderOf("ben").resolve("film").toFile();
-        await().atMost(Duration.ofSeconds(180)).until(() -> bens.length() == sizeBytes);
+        await().atMost(Duration.ofMinutes(3)).until(() -> bens.length() == sizeBytes);
         Files.write(docs.resolve("film"), new byte[0]);
         await().until(() -> bens.length() == 0
                 && statusOf("ben").state() == State.CURRENT
@@ -253,7 +253,7 @@ class SyncTest extends SyncFixture {
         FetchRequest request = FetchRequest.whole(ContentId.parse(film.content()), folderOf("ben"), "film");
         history.restore(request.with(request.destination().forced(), request.options()), NOBODY);
 
-        await().atMost(Duration.ofSeconds(180))
+        await().atMost(Duration.ofMinutes(3))
                 .until(() -> docs.resolve("film").toFile().length() == sizeBytes);
         assertThat(Files.mismatch(docs.resolve("film"), bens.toPath())).isEqualTo(-1);
     }
