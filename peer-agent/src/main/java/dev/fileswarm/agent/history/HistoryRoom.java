@@ -45,7 +45,7 @@ public record HistoryRoom(HistoryStore store) {
                     describe(disk, neededBytes, recent.get()), Advice.of("free some space, or add --allow history"));
     }
 
-    /** For a write that has nobody to ask. It fails as on a full disk. */
+    /** Frees old files for a subscription, an import or a snapshot. Fails as a full disk does if that needs recent files. */
     static void makeUnasked(HistoryStore store, Path folder, long neededBytes) throws StoreException {
         Optional<RecentFiles> recent = store.giveWay(folder, neededBytes, /* mayTakeRecent= */ false);
         if (recent.isPresent())
