@@ -1,7 +1,6 @@
 package dev.fileswarm.protocol.content;
 
 import dev.fileswarm.protocol.InvalidValue;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +20,6 @@ public record ContentId(Digest root, ChunkLayout layout) implements Comparable<C
 
     /** What follows the root. */
     private static final Pattern LAYOUT = Pattern.compile("-(0|[1-9][0-9]{0,15})(?:-([cn])([1-9][0-9]{0,15}))?");
-
-    public static final String TREE_PREFIX = "tree-";
 
     public ContentId {
         if (layout.sizeBytes() == 0 && !root.equals(ROOT_OF_NOTHING)) {
@@ -55,17 +52,6 @@ public record ContentId(Digest root, ChunkLayout layout) implements Comparable<C
     /** The name by which web frameworks find {@link #parse}. */
     public static ContentId valueOf(String text) {
         return parse(text);
-    }
-
-    /** Parses the id of a tree: {@code tree-} and the content id of its index in the standard layout. Empty for any other text. */
-    public static Optional<ContentId> indexOfTree(String treeId) {
-        if (!treeId.startsWith(TREE_PREFIX)) return Optional.empty();
-        try {
-            return Optional.of(parse(treeId.substring(TREE_PREFIX.length())))
-                    .filter(index -> index.layout.kind() == ChunkLayout.Kind.STANDARD);
-        } catch (InvalidValue notAContentId) {
-            return Optional.empty();
-        }
     }
 
     /** Whether the text could be an id or the beginning of one, as commands accept it. */

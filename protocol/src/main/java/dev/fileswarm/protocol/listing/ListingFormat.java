@@ -1,5 +1,6 @@
 package dev.fileswarm.protocol.listing;
 
+import dev.fileswarm.protocol.content.PathRules;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,11 +22,10 @@ import java.util.zip.InflaterInputStream;
 /** Packs and unpacks listings (docs/internals/search.md). Both directions throw {@link InvalidListingException}. */
 public final class ListingFormat {
     public static final int MAX_FILES = 1_000_000;
-    public static final int MAX_PATH_BYTES = 4_095;
+    public static final int MAX_PATH_BYTES = PathRules.MAX_PATH_BYTES;
     public static final int MAX_PACKED_BYTES = 8 << 20;
     public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
-    private static final int MAX_NAME_BYTES = 255;
     private static final int MAX_SIZE_DIGITS = 16;
     private static final int BUFFER_BYTES = 16 << 10;
     private static final Pattern SIZE = Pattern.compile("[0-9]{1," + MAX_SIZE_DIGITS + "}");
@@ -123,17 +123,11 @@ public final class ListingFormat {
         private byte[] sortKey(int pathStart) {
             byte[] key = Arrays.copyOfRange(entry, pathStart, length);
             if (key.length > MAX_PATH_BYTES) throw longPath();
-            int start = 0;
-            for (int end = 0; end <= key.length; end++) {
-                if (end < key.length && key[end] != '/') continue;
-                int nameBytes = end - start;
-                if (nameBytes == 0
-                        || nameBytes > MAX_NAME_BYTES
-                        || (nameBytes <= 2 && key[start] == '.' && key[end - 1] == '.')) {
-                    throw malformed("has a name that is empty, '.', '..' or longer than " + MAX_NAME_BYTES + " bytes");
-                }
-                if (end < key.length) key[end] = 0;
-                start = end + 1;
+            if (PathRules.problem(key, key.length).isPresent())
+                throw malformed(
+                        "has a name that is empty, '.', '..' or longer than " + PathRules.MAX_NAME_BYTES + " bytes");
+            for (int at = 0; at < key.length; at++) {
+                if (key[at] == '/') key[at] = 0;
             }
             return key;
         }
