@@ -1073,6 +1073,183 @@ paths:
       summary: Get an artifact with its latest version
       tags:
       - artifacts
+  /api/v1/artifacts/{owner}/{name}/changes:
+    get:
+      description: Newest first. Versions that have a body are left out. A short page
+        need not be the last.
+      operationId: listChanges
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: The number of the first version to list. The default is the newest.
+        in: query
+        name: through
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 9007199254740991
+          minimum: 1
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageChangeView"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
+      summary: List the changes of an artifact's versions
+      tags:
+      - artifacts
   /api/v1/artifacts/{owner}/{name}/grants:
     post:
       description: "For its readers. A grant names your key, and lasts a day or until\
@@ -2852,12 +3029,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                tag-has-chain:
+                  $ref: "#/components/examples/tag-has-chain"
                 version-conflict:
                   $ref: "#/components/examples/version-conflict"
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`version-conflict`: Version number or tag counter already\
-            \ used."
+            \ used. `tag-has-chain`: A chain of changes does not allow this."
         "413":
           content:
             application/problem+json:
@@ -3241,12 +3420,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                tag-has-chain:
+                  $ref: "#/components/examples/tag-has-chain"
                 version-conflict:
                   $ref: "#/components/examples/version-conflict"
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`version-conflict`: Version number or tag counter already\
-            \ used."
+            \ used. `tag-has-chain`: A chain of changes does not allow this."
         "413":
           content:
             application/problem+json:
@@ -3430,11 +3611,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                tag-has-chain:
+                  $ref: "#/components/examples/tag-has-chain"
                 version-tagged:
                   $ref: "#/components/examples/version-tagged"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`version-tagged`: A tag points to the version."
+          description: "`version-tagged`: A tag points to the version. `tag-has-chain`:\
+            \ A chain of changes does not allow this."
         "413":
           content:
             application/problem+json:
@@ -14636,6 +14820,15 @@ components:
         status: 409
         title: The invitation replaces a key
         type: urn:fileswarm:problem:succession-required
+    tag-has-chain:
+      summary: A chain of changes does not allow this
+      value:
+        code: tag-has-chain
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 409
+        title: A chain of changes does not allow this
+        type: urn:fileswarm:problem:tag-has-chain
     tag-not-found:
       summary: Tag not found
       value:
@@ -15285,6 +15478,19 @@ components:
       required:
       - name
       - purpose
+    ChangeView:
+      type: object
+      properties:
+        change:
+          type: string
+          description: In base64url. docs/internals/change-format.md specifies it.
+        number:
+          type: integer
+          format: int64
+          example: 2
+      required:
+      - change
+      - number
     Connectivity:
       type: object
       properties:
@@ -15883,7 +16089,7 @@ components:
         tree:
           type: string
           description: The version's tree id.
-          pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
+          pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}(-change)?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
       required:
       - tree
     Member:
@@ -16593,6 +16799,22 @@ components:
       required:
       - items
       - next
+    PageChangeView:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangeView"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
     PageContent:
       type: object
       properties:
@@ -16965,8 +17187,14 @@ components:
             pattern: "^[a-z][a-z0-9-]{0,31}$"
         body:
           type: string
-          description: The content id of the tree's body.
+          description: "The content id of the tree's body, or its stand-in for a change."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
+        change:
+          type:
+          - string
+          - "null"
+          description: "For a version without a body: its change, in base64url. See\
+            \ docs/internals/change-format.md."
         files:
           type: integer
           format: int64
@@ -17002,8 +17230,9 @@ components:
             .[0-9]{1,3})?Z)$"
         tree:
           type: string
-          description: "'tree-' and the content id of the index, in the standard layout."
-          pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
+          description: "'tree-' and the content id of the index, in the standard layout;\
+            \ or the id of the change."
+          pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}(-change)?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
       required:
       - body
       - files
@@ -18227,11 +18456,11 @@ components:
           description: Optional signed fields.
         body:
           type: string
-          description: The content id of the tree's body.
+          description: "The content id of the tree's body, or its stand-in for a change."
         completeCopies:
           type: integer
           format: int32
-          description: Online peers that hold all of the index and of the body.
+          description: Online peers that hold the whole version.
         files:
           type: integer
           format: int64

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.artifact;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.content.SearchWords;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -140,7 +141,8 @@ class ArtifactController {
         ErrorCode.NO_KEY,
         ErrorCode.BAD_SIGNATURE,
         ErrorCode.UNKNOWN_PEER,
-        ErrorCode.VERSION_CONFLICT
+        ErrorCode.VERSION_CONFLICT,
+        ErrorCode.TAG_HAS_CHAIN
     })
     @PostMapping("/{owner}/{name}/versions")
     ResponseEntity<VersionView> publish(
@@ -165,6 +167,28 @@ class ArtifactController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         return queries.versions(ArtifactIds.of(owner, name), after, limit, caller);
+    }
+
+    @Operation(
+            operationId = "listChanges",
+            summary = "List the changes of an artifact's versions",
+            description = "Newest first. Versions that have a body are left out. A short page need not be the last.")
+    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.NOT_ALLOWED})
+    @GetMapping("/{owner}/{name}/changes")
+    Page<ChangeView> changes(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @Parameter(description = "The number of the first version to list. The default is the newest.")
+                    @RequestParam(required = false)
+                    @Min(1)
+                    @Max(Report.MAX_INTEGER)
+                    @Nullable
+                    Long through,
+            @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            Caller caller) {
+        return queries.changes(
+                ArtifactIds.of(owner, name), after, through == null ? Long.MAX_VALUE : through + 1, limit, caller);
     }
 
     @Operation(operationId = "getVersion", summary = "Get a version by its number")
@@ -199,7 +223,8 @@ class ArtifactController {
         ErrorCode.UNKNOWN_PEER,
         ErrorCode.ARTIFACT_NOT_FOUND,
         ErrorCode.VERSION_NOT_FOUND,
-        ErrorCode.VERSION_TAGGED
+        ErrorCode.VERSION_TAGGED,
+        ErrorCode.TAG_HAS_CHAIN
     })
     @DeleteMapping("/{owner}/{name}/versions/{number}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -247,7 +272,8 @@ class ArtifactController {
         ErrorCode.UNKNOWN_PEER,
         ErrorCode.ARTIFACT_NOT_FOUND,
         ErrorCode.VERSION_NOT_FOUND,
-        ErrorCode.VERSION_CONFLICT
+        ErrorCode.VERSION_CONFLICT,
+        ErrorCode.TAG_HAS_CHAIN
     })
     @PutMapping("/{owner}/{name}/tags/{tag}")
     TagView moveTag(

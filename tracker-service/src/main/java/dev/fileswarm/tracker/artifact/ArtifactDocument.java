@@ -43,11 +43,23 @@ record ArtifactDocument(
         @Nullable Long lastRemoved,
         @Nullable TagMove latest,
         List<TagMove> otherTags,
+        ChainUse chains,
         @Nullable Long revision) {
     static final String NOBODY = "";
 
+    /**
+     * The state of the artifact's chains of changes.
+     *
+     * @param bytes the size of the stored changes
+     * @param pruningThrough changes up to this number are being deleted; 0 if none is
+     */
+    record ChainUse(long bytes, long pruningThrough) {
+        static final ChainUse NONE = new ChainUse(0, 0);
+    }
+
     ArtifactDocument {
         otherTags = Objects.requireNonNullElse(otherTags, List.of());
+        chains = Objects.requireNonNullElse(chains, ChainUse.NONE);
     }
 
     /** The state of a name that has never been used. */
@@ -64,6 +76,7 @@ record ArtifactDocument(
                 null,
                 null,
                 List.of(),
+                ChainUse.NONE,
                 null);
     }
 
@@ -99,15 +112,22 @@ record ArtifactDocument(
         return tags().stream().filter(move -> move.name().equals(tagName)).findFirst();
     }
 
-    /** Makes a stored version visible. Its tag move applies too, unless a later move or a removal came first. Idempotent. */
+    /** Makes a stored version visible. Its tag move applies too, unless a later move or a removal came first, or it would break a chain. Idempotent. */
     ArtifactDocument withVersion(VersionDocument version) {
-        boolean isApplicable = (isTombstone() || member.equals(version.member()))
+        Optional<TagMove> current = tag(version.tag().name());
+        boolean fitsChain = version.tag().isChained()
+                ? current.map(TagMove::number)
+                        .equals(Optional.ofNullable(version.tag().parent()))
+                : current.filter(TagMove::isChained).isEmpty();
+        boolean isApplicable = fitsChain
+                && (isTombstone() || member.equals(version.member()))
                 && version.number() > removedThrough
                 && version.tag().counter() > lastCounter;
         ArtifactDocument numbered = withUsedNumber(version.number());
         if (!isApplicable) return numbered;
         return numbered.withVersions(version.member(), numbered.lastNumber, removedThrough, lastRemoved)
-                .withTag(version.tag());
+                .withTag(version.tag())
+                .withChangeBytes(version.changeBytes());
     }
 
     ArtifactDocument withUsedNumber(long number) {
@@ -130,7 +150,34 @@ record ArtifactDocument(
     }
 
     ArtifactDocument toTombstone() {
-        return withVersions(NOBODY, lastNumber, lastNumber, null).withTags(List.of(), lastCounter);
+        return withVersions(NOBODY, lastNumber, lastNumber, null)
+                .withTags(List.of(), lastCounter)
+                .with(ChainUse.NONE);
+    }
+
+    ArtifactDocument withChangeBytes(long added) {
+        return with(new ChainUse(Math.max(0, chains.bytes() + added), chains.pruningThrough()));
+    }
+
+    ArtifactDocument withPruningThrough(long number) {
+        return with(new ChainUse(chains.bytes(), number));
+    }
+
+    private ArtifactDocument with(ChainUse use) {
+        return new ArtifactDocument(
+                id,
+                owner,
+                name,
+                member,
+                words,
+                lastNumber,
+                lastCounter,
+                removedThrough,
+                lastRemoved,
+                latest,
+                otherTags,
+                use,
+                revision);
     }
 
     ArtifactDocument withNextRevision() {
@@ -146,6 +193,7 @@ record ArtifactDocument(
                 lastRemoved,
                 latest,
                 otherTags,
+                chains,
                 revision == null ? 1 : revision + 1);
     }
 
@@ -163,6 +211,7 @@ record ArtifactDocument(
                 newLastRemoved,
                 latest,
                 otherTags,
+                chains,
                 revision);
     }
 
@@ -181,6 +230,7 @@ record ArtifactDocument(
                 lastRemoved,
                 newLatest,
                 others,
+                chains,
                 revision);
     }
 }

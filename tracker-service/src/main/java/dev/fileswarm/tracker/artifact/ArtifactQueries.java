@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.chain.ChangeFormat;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -164,6 +165,31 @@ class ArtifactQueries {
                         .filter(artifact::contains)
                         .map(version -> view(owned.owner(), id.name().value(), version, sight))
                         .toList(),
+                page.next());
+    }
+
+    /** The changes numbered below {@code before}, newest first. A page ends before it exceeds the size of the largest change. */
+    Page<ChangeView> changes(ArtifactId id, @Nullable String after, long before, int limit, Caller reader) {
+        long below = after == null ? before : Cursor.VERSIONS.number(after);
+        ArtifactDocument artifact = existing(id, reader).artifact();
+        List<VersionDocument> found = versions.page(artifact, below, limit + 1);
+        int count = 0;
+        long bytes = 0;
+        for (; count < Math.min(limit, found.size()); count++) {
+            bytes += found.get(count).changeBytes();
+            if (bytes > ChangeFormat.MAX_BYTES) break;
+        }
+        Page<VersionDocument> page =
+                Page.cut(found, Math.max(1, count), version -> Cursor.VERSIONS.behind(Long.toString(version.number())));
+        List<VersionDocument> wanted = page.items().stream()
+                .filter(version -> version.change() != null && artifact.contains(version))
+                .toList();
+        return new Page<>(
+                wanted.isEmpty()
+                        ? List.of()
+                        : versions.withChanges(wanted).stream()
+                                .map(ChangeView::of)
+                                .toList(),
                 page.next());
     }
 

@@ -85,7 +85,14 @@ class ArtifactRemoval {
             if (!artifact.belongsTo(owner)) throw NotFound.artifact(id);
             // The previous removal may have been interrupted, and is about to be forgotten.
             if (artifact.lastRemoved() != null) versions.tombstone(id, artifact.lastRemoved(), clock.instant());
-            if (versions.find(id, number).filter(artifact::contains).isEmpty()) throw NotFound.version(id, number);
+            VersionDocument version = versions.find(id, number)
+                    .filter(artifact::contains)
+                    .orElseThrow(() -> NotFound.version(id, number));
+            if (version.change() != null)
+                throw new ProblemException(
+                        ErrorCode.TAG_HAS_CHAIN,
+                        id + ":v" + number
+                                + " is a change that later versions build on. The tracker prunes such versions by itself.");
             if (!untag) requireUntagged(artifact, number);
             return artifact.withoutVersion(number);
         });

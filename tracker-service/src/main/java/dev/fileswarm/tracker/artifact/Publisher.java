@@ -21,6 +21,7 @@ class Publisher implements QuotaUsage {
     private final ArtifactAudit audit;
     private final Limits limits;
     private final ReadAccess access;
+    private final Chains chains;
 
     /** @param created false if the request repeated an earlier one */
     record Result(VersionDocument version, boolean created) {}
@@ -32,7 +33,8 @@ class Publisher implements QuotaUsage {
             WriteRules rules,
             ArtifactAudit audit,
             Limits limits,
-            ReadAccess access) {
+            ReadAccess access,
+            Chains chains) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.removal = removal;
@@ -40,11 +42,13 @@ class Publisher implements QuotaUsage {
         this.audit = audit;
         this.limits = limits;
         this.access = access;
+        this.chains = chains;
     }
 
     Result publish(Author author, ArtifactId id, PublishRequest request) {
         PeerInfo owner = author.owner();
-        VersionDocument version = request.toDocument(id, Membership.of(owner).text());
+        PublishRequest.Checked checked = request.check(id, Membership.of(owner).text());
+        VersionDocument version = checked.version();
         rules.countRequest(author.member());
         rules.requireSigned(author, id, version);
         rules.requireSigned(author, id, version.tag(), version.tree());
@@ -55,6 +59,7 @@ class Publisher implements QuotaUsage {
         if (versions.find(id, version.number()).isEmpty()) {
             access.audienceOf(id).list().ifPresent(list -> requirePrivate(id, version, list));
             rules.requireNext(owner, artifact, version);
+            chains.requireFollows(artifact, version, checked.parentTree());
             limits.require(
                     Quota.ARTIFACTS_PER_PEER,
                     id.owner().lowerCase(),
@@ -72,8 +77,14 @@ class Publisher implements QuotaUsage {
                         ? current.withVersion(stored)
                         : current.withUsedNumber(stored.number()));
         boolean isPublished = stored.signature().equals(version.signature()) && published.contains(stored);
+        if (isPublished && version.change() != null && !chains.hasMovedTag(published, version)) {
+            // No reader needs a change that has lost the race for its parent.
+            if (created) versions.delete(id, version.number());
+            throw WriteRules.conflict(id);
+        }
         if (isPublished && created) audit.pushed(author, id, version);
         if (!isPublished || (created && hasLostItsTag(published, version))) throw WriteRules.conflict(id);
+        if (created) chains.pruneAfter(id, version);
         return new Result(stored, created);
     }
 
@@ -109,6 +120,8 @@ class Publisher implements QuotaUsage {
                 Quota.ARTIFACTS_PER_PEER,
                 artifacts.countOf(member.text()),
                 Quota.VERSIONS_PER_PEER,
-                versions.countOf(member.text()));
+                versions.countOf(member.text()),
+                Quota.CHANGE_BYTES_PER_PEER,
+                chains.bytesOf(member.text()));
     }
 }

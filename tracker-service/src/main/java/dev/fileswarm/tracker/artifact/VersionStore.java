@@ -43,11 +43,13 @@ class VersionStore implements StoreIndexes {
     }
 
     Optional<VersionDocument> find(ArtifactId id, long number) {
-        return Optional.ofNullable(mongo.findById(ArtifactIds.versionKey(id, number), VersionDocument.class));
+        return Optional.ofNullable(mongo.findOne(withoutChanges(byKey(id, number)), VersionDocument.class));
     }
 
     List<VersionDocument> findAll(Collection<String> keys) {
-        return keys.isEmpty() ? List.of() : mongo.find(Query.query(where("_id").in(keys)), VersionDocument.class);
+        return keys.isEmpty()
+                ? List.of()
+                : mongo.find(withoutChanges(Query.query(where("_id").in(keys))), VersionDocument.class);
     }
 
     /** The tree ids of those versions that are no tombstones, by key. */
@@ -72,7 +74,21 @@ class VersionStore implements StoreIndexes {
         Query query = range(
                         artifact.artifactId(), artifact.removedThrough(), Math.min(artifact.lastNumber(), below - 1))
                 .addCriteria(where("member").ne(ArtifactDocument.NOBODY));
-        return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), VersionDocument.class);
+        return mongo.find(OneAnswer.of(count, withoutChanges(query).with(Sort.by("id"))), VersionDocument.class);
+    }
+
+    /** The artifact's versions that are changes, newest first. */
+    List<VersionDocument> changes(ArtifactDocument artifact) {
+        Query query = range(artifact.artifactId(), artifact.removedThrough(), artifact.lastNumber())
+                .addCriteria(where("change").exists(true));
+        return mongo.find(withoutChanges(query).with(Sort.by("id")), VersionDocument.class);
+    }
+
+    /** Reads these versions again, now with the bytes of their changes. */
+    List<VersionDocument> withChanges(List<VersionDocument> versions) {
+        Query query = Query.query(
+                where("_id").in(versions.stream().map(VersionDocument::id).toList()));
+        return mongo.find(OneAnswer.of(versions.size(), query.with(Sort.by("id"))), VersionDocument.class);
     }
 
     Optional<VersionDocument> newest(ArtifactDocument artifact) {
@@ -108,8 +124,7 @@ class VersionStore implements StoreIndexes {
                 .unset("attributes")
                 .unset("body")
                 .unset("tag");
-        mongo.updateFirst(
-                Query.query(where("_id").is(ArtifactIds.versionKey(id, number))), removal, VersionDocument.class);
+        mongo.updateFirst(byKey(id, number), removal, VersionDocument.class);
     }
 
     void expireTombstones(Instant now) {
@@ -125,12 +140,26 @@ class VersionStore implements StoreIndexes {
         return mongo.find(OneAnswer.of(count, query), VersionDocument.class);
     }
 
+    /** Deletes a change, which leaves no tombstone. Returns whether it existed. */
+    boolean delete(ArtifactId id, long number) {
+        return mongo.remove(byKey(id, number), VersionDocument.class).getDeletedCount() > 0;
+    }
+
     void deleteThrough(ArtifactId id, long number) {
         mongo.remove(range(id, 0, number), VersionDocument.class);
     }
 
     void deleteAllOf(String member) {
         mongo.remove(ofMember(member), VersionDocument.class);
+    }
+
+    private static Query byKey(ArtifactId id, long number) {
+        return Query.query(where("_id").is(ArtifactIds.versionKey(id, number)));
+    }
+
+    private static Query withoutChanges(Query query) {
+        query.fields().exclude(StoredChange.BYTES);
+        return query;
     }
 
     private static Query ofMember(String member) {

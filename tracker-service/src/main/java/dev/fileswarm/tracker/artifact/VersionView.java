@@ -23,7 +23,9 @@ public record VersionView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "The tree id.")
         String tree,
 
-        @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "The content id of the tree's body.")
+        @Schema(
+                requiredMode = Schema.RequiredMode.REQUIRED,
+                description = "The content id of the tree's body, or its stand-in for a change.")
         String body,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "The sum of the file sizes in bytes.")
@@ -41,7 +43,5 @@ public record VersionView(
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) String signature,
 
-        @Schema(
-                requiredMode = Schema.RequiredMode.REQUIRED,
-                description = "Online peers that hold all of the index and of the body.")
+        @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "Online peers that hold the whole version.")
         int completeCopies) {}

@@ -55,8 +55,19 @@ final class ArtifactDump {
         lastNumberByPrefix.put(
                 prefixOf(artifact), artifact.getNumber("lastNumber").longValue());
         for (RawBsonDocument version : tagged) {
+            addWithEarlierChanges(prefixOf(artifact), version);
+        }
+    }
+
+    /** A change is readable only with those since its checkpoint, which the tracker may prune while the backup runs. */
+    private void addWithEarlierChanges(String prefix, RawBsonDocument tagged) {
+        RawBsonDocument version = tagged;
+        while (version != null && copiedVersions.add(text(version, "_id"))) {
             backup.addDocument(VERSIONS, version);
-            copiedVersions.add(text(version, "_id"));
+            if (!version.containsKey("change")
+                    || version.getDocument("change").getNumber("depth").intValue() == 1) return;
+            long parent = version.getDocument("tag").getNumber("parent").longValue();
+            version = versions.find(Filters.eq(keyOf(prefix, parent))).first();
         }
     }
 
@@ -74,8 +85,12 @@ final class ArtifactDump {
                         artifact.getArray("otherTags", new BsonArray()).stream())
                 .map(tag -> tag.asDocument().getNumber("number").longValue())
                 .distinct()
-                .map(number -> String.format(Locale.ROOT, "%s%019d", prefixOf(artifact), Long.MAX_VALUE - number))
+                .map(number -> keyOf(prefixOf(artifact), number))
                 .toList();
+    }
+
+    private static String keyOf(String prefix, long number) {
+        return String.format(Locale.ROOT, "%s%019d", prefix, Long.MAX_VALUE - number);
     }
 
     /** The start of its versions' ids. */

@@ -19,6 +19,7 @@ final class Examples {
             "getArtifactSequence",
             "publishVersion",
             "listVersions",
+            "listChanges",
             "getVersion",
             "putListing",
             "listFolder",

@@ -54,7 +54,7 @@ final class ValueSchemas {
     }
 
     static void treeId(Schema<?> schema) {
-        require(schema, "tree-(" + ROOT + "-" + POSITIVE + "|" + EMPTY_CONTENT + ")");
+        require(schema, "tree-(" + ROOT + "-" + POSITIVE + "(-change)?|" + EMPTY_CONTENT + ")");
     }
 
     static void fileName(Schema<?> schema) {

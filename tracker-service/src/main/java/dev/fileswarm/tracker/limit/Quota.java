@@ -9,6 +9,8 @@ public enum Quota {
     VERSIONS_PER_PEER(100_000),
     /** Packed bytes, across all artifacts of one owner. */
     LISTING_BYTES_PER_PEER(64 << 20),
+    /** Across all artifacts of one owner. */
+    CHANGE_BYTES_PER_PEER(256 << 20),
     TAGS_PER_ARTIFACT(100),
     SUBSCRIPTIONS_PER_PEER(1_000),
     GROUPS_PER_PEER(100),

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.problem;
 
+import dev.fileswarm.protocol.chain.ChangeFormat;
 import dev.fileswarm.protocol.listing.ListingFormat;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -26,6 +27,8 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
 
     /** Leaves room for base64. */
     private static final long MAX_LISTING_BYTES = ListingFormat.MAX_PACKED_BYTES * 3L / 2;
+
+    private static final long MAX_VERSION_BYTES = ChangeFormat.MAX_BYTES * 3L / 2;
 
     /** Beyond the time that any body has, it comes at least at this rate. */
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
@@ -61,6 +64,7 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
     private static long maxBytes(String path) {
         if (FOR_STRANGERS.contains(path)) return MAX_STRANGERS_BYTES;
         if (path.startsWith("/api/v1/listings/")) return MAX_LISTING_BYTES;
+        if (path.startsWith("/api/v1/artifacts/") && path.endsWith("/versions")) return MAX_VERSION_BYTES;
         return path.endsWith("/announcements") ? MAX_ANNOUNCEMENT_BYTES : MAX_BYTES;
     }
 

@@ -58,6 +58,7 @@ public enum ErrorCode {
     MESSAGE_ID_USED(HttpStatus.CONFLICT, "Message id already used"),
     VERSION_TAGGED(HttpStatus.CONFLICT, "A tag points to the version"),
     VERSION_CONFLICT(HttpStatus.CONFLICT, "Version number or tag counter already used"),
+    TAG_HAS_CHAIN(HttpStatus.CONFLICT, "A chain of changes does not allow this"),
     ROLLOUT_NOT_PAUSED(HttpStatus.CONFLICT, "The rollout is not paused"),
     STILL_ADMITTED(HttpStatus.CONFLICT, "The member would still read the artifact"),
     TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "Request too large"),

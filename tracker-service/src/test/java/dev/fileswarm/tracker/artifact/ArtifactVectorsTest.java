@@ -57,7 +57,8 @@ class ArtifactVectorsTest {
                 id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
         VersionDocument version = Api.JSON
                 .treeToValue(request.set("tag", tag), PublishRequest.class)
-                .toDocument(id, "member");
+                .check(id, "member")
+                .version();
         Payloads payloads = new Payloads(VECTORS.get("cluster").asString());
 
         byte[] versionPayload = version.payload(payloads, id);

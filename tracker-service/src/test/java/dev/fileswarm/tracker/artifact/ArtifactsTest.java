@@ -502,6 +502,9 @@ class ArtifactsTest {
     }
 
     private static VersionDocument document(TestVersion version, String member) {
-        return Api.JSON.convertValue(version.request(), PublishRequest.class).toDocument(id(version), member);
+        return Api.JSON
+                .convertValue(version.request(), PublishRequest.class)
+                .check(id(version), member)
+                .version();
     }
 }

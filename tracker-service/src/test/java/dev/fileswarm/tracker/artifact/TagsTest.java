@@ -210,7 +210,8 @@ class TagsTest {
         version(3).withCounter(9).publish().isProblem(409, "version-conflict");
         VersionDocument delayed = Api.JSON
                 .convertValue(version(3).request(), PublishRequest.class)
-                .toDocument(id(), member());
+                .check(id(), member())
+                .version();
         assertThat(versions().insert(delayed)).isFalse();
         assertThat(numbers()).containsExactly(2L);
         assertThat(versions().countOf(member())).isOne();

@@ -149,7 +149,7 @@ public final class TrackerCommand implements Runnable {
                     + " artifacts-per-peer, versions-per-peer, tags-per-artifact, connections-per-address,"
                     + " wrong-secrets-per-address, subscriptions-per-peer, subscribes-per-peer, reports-per-peer,"
                     + " status-reports-per-peer, groups-per-peer, audit-entries-per-action, mirror-records-per-peer,"
-                    + " listing-bytes-per-peer.")
+                    + " listing-bytes-per-peer, change-bytes-per-peer.")
     private List<String> limits = List.of();
 
     @CommandLine.Option(
