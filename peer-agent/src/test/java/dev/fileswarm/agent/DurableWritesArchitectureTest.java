@@ -62,7 +62,8 @@ class DurableWritesArchitectureTest {
                                 "BaseChange CutListWriter DraftCompletion FolderStamps IndexWriter LeftOut"
                                         + " ServedCopyFolder TreeMetadata TreeScanner",
                                 "create the metadata and marks of a tree"),
-                        entry("ContentUpload SortedNames", "write temporary files"),
+                        entry("ContentUpload FileFetch SortedNames", "write temporary files"),
+                        entry("Annex ChainIndexes CutList FileHashes", "fill caches, which their readers verify"),
                         entry("Journal", "appends lines, and syncs them before it relies on them"),
                         entry("AttachPoint StateFile VersionMetadata", "fill a file that they then rename"),
                         entry(
@@ -92,7 +93,7 @@ class DurableWritesArchitectureTest {
                                 "Intake Push Restorer SnapshotWriter Subtrees TreePlacement Displacement",
                                 "move content"),
                         entry(
-                                "ArtifactReader ContentFolder StagingFolder TableFile UntouchedFiles",
+                                "ArtifactReader ChainIndexes ContentFolder FileHashes PartFile StagingFolder TableFile UntouchedFiles",
                                 "keep caches and resume data"),
                         entry("LocalApiAddress RosterFile", "describe processes, which a power cut ends too"),
                         entry("HistoryClock", "may fall behind, which only delays an expiry"),

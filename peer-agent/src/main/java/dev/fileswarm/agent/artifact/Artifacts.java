@@ -33,6 +33,7 @@ public final class Artifacts {
     private final TagMoves moves;
     private final Removals removals;
     private final Writers writers;
+    private final Changes changes;
     private final MirrorSignatures mirrorSignatures;
 
     /** @param trackerId the cluster's id, which every signature covers */
@@ -67,8 +68,17 @@ public final class Artifacts {
         WriterEditor editor = new WriterEditor(client, self, signer, signatures, lists, clock);
 
         this.calls = new ArtifactCalls(client, self, grants);
+        this.changes = new Changes(calls, client);
         this.lookup = new VersionLookup(calls, tracker, self, resolver, keys, history, grants);
-        this.moves = new TagMoves(calls, tracker, self, rights, resolver, goodVersions, publisher);
+        this.moves = new TagMoves(
+                calls,
+                tracker,
+                self,
+                rights,
+                resolver,
+                goodVersions,
+                publisher,
+                new ChangePublisher(tracker, signatures, history));
         this.removals = new Removals(calls, tracker, self, new Remover(client, self, ownKey, history));
         this.readers = new Readers(tracker, self, grants, editor);
         this.writers = new Writers(calls, self, lists, editor, rights, lookup, readers, grants);
@@ -80,6 +90,10 @@ public final class Artifacts {
 
     public TagMoves moves() {
         return moves;
+    }
+
+    public Changes changes() {
+        return changes;
     }
 
     public Removals removals() {

@@ -36,7 +36,7 @@ public final class OldVersions {
         this.name = name;
     }
 
-    /** The candidates that are not among the {@code keep} newest versions, newest first. */
+    /** The candidates that are not among the {@code keep} newest versions, newest first. The tracker prunes changes by itself. */
     public static List<OldVersion> find(
             TrackerClient tracker,
             PeerName owner,
@@ -47,8 +47,11 @@ public final class OldVersions {
             throws TrackerException {
         List<SignedVersion> versions =
                 Page.all(after -> tracker.artifacts().versions(owner, name, after, Page.MAX_LIMIT));
-        List<SignedVersion> old =
-                versions.stream().skip(keep).filter(candidates).toList();
+        List<SignedVersion> old = versions.stream()
+                .skip(keep)
+                .filter(version -> !version.tree().isChange())
+                .filter(candidates)
+                .toList();
         return old.isEmpty() ? List.of() : new OldVersions(tracker, owner, name).judge(old, uploads);
     }
 

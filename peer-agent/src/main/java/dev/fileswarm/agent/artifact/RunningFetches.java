@@ -67,6 +67,6 @@ record RunningFetches(TrackerClient tracker, List<Subscriber> subscribers, List<
     }
 
     private static ContentId indexOf(SignedVersion version) {
-        return version.tree().index();
+        return version.tree().content();
     }
 }

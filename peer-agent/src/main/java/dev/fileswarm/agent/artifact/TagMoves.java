@@ -21,6 +21,7 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes versions and moves tags, as the owner or a writer. A reference without an owner means this peer's artifact. Thread-safe. */
@@ -32,6 +33,7 @@ public final class TagMoves {
     private final Resolver resolver;
     private final GoodVersions goodVersions;
     private final Publisher publisher;
+    private final ChangePublisher changes;
 
     TagMoves(
             ArtifactCalls calls,
@@ -40,7 +42,8 @@ public final class TagMoves {
             WriteRights rights,
             Resolver resolver,
             GoodVersions goodVersions,
-            Publisher publisher) {
+            Publisher publisher,
+            ChangePublisher changes) {
         this.calls = calls;
         this.tracker = tracker;
         this.self = self;
@@ -48,6 +51,7 @@ public final class TagMoves {
         this.resolver = resolver;
         this.goodVersions = goodVersions;
         this.publisher = publisher;
+        this.changes = changes;
     }
 
     /** The finding that this peer may push to an artifact. The tracker checks that again when it gets a version. */
@@ -111,6 +115,35 @@ public final class TagMoves {
                         new Publisher.Move(
                                 target.tag(), strategy, /* isRollback= */ false, permit == null ? null : permit.ahead),
                         listener));
+    }
+
+    /** Publishes a change, and moves its tag. Returns empty if the tag has left the change's parent. */
+    public Optional<PublishedVersion> publishChange(Permit permit, ChangeDraft draft, PublishListener listener)
+            throws AgentException, IOException {
+        Reference tag = permit.access.reference(
+                new Reference.Tag(draft.change().position().tag()));
+        return calls.change(tag, () -> changes.publish(permit.access, draft, listener));
+    }
+
+    /**
+     * The version that a tag points to.
+     *
+     * @param isValid false if its signer is no writer, or if this machine knows a later move. A writer can still build on it
+     */
+    public record Head(ArtifactVersion version, long counter, boolean isValid) {}
+
+    public Head head(PushTarget target) throws AgentException, IOException {
+        Reference reference = calls.withOwner(target.reference());
+        return calls.explaining(reference, () -> {
+            SignedTag move = tracker.artifacts().tag(calls.ownerOf(reference), reference.name(), target.tag());
+            try {
+                resolver.accept(reference, move);
+                return new Head(ArtifactVersion.of(move.version()), move.counter(), true);
+            } catch (AgentException e) {
+                if (!e.is(ErrorCode.NOT_A_WRITER) && !e.is(ErrorCode.TAG_REPLAYED)) throw e;
+                return new Head(ArtifactVersion.of(move.version()), move.counter(), false);
+            }
+        });
     }
 
     /** Points a tag at the version that a reference names. A tag that already points there is left as it is. */
@@ -211,7 +244,7 @@ public final class TagMoves {
         });
     }
 
-    private static AgentException movedAgain(Reference tag) {
+    public static AgentException movedAgain(Reference tag) {
         return ErrorCode.ROLLOUT_SUPERSEDED.exception(
                 tag + " has moved again",
                 Advice.of("see the new rollout: ").command("rollout status " + ShellWord.of(tag)));

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.artifact.VersionProof;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
@@ -283,7 +284,7 @@ public record HistoryRecorder(
         try {
             if (store.records(artifact).has(known.number(), known.tree(), holding)) return true;
             ArtifactVersion version = signedRecordOf(artifact.at(new Reference.Version(known.number())));
-            if (!version.tree().equals(known.tree()) || !TreeIndex.idOf(index).equals(known.tree())) return false;
+            if (!version.tree().equals(known.tree()) || !IndexSeal.isIndexOf(known.tree(), index)) return false;
             store.record(version, holding, index);
             return true;
         } catch (AgentException | IOException e) {

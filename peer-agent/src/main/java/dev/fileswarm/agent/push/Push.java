@@ -84,6 +84,9 @@ final class Push implements AutoCloseable {
     private final SnapshotFlush flush;
     private final @Nullable TreeMetadata previous;
 
+    /** Null unless the tag follows a chain of changes. */
+    private final @Nullable ChainWriter chain;
+
     private Optional<PatchName> patchName = Optional.empty();
     private Optional<String> snapshotAdvice = Optional.empty();
 
@@ -98,6 +101,7 @@ final class Push implements AutoCloseable {
     Push(
             SharedTrees trees,
             FormerVersions formerVersions,
+            @Nullable ChainWriter chain,
             SnapshotTarget.Room room,
             PushRequest request,
             Path source,
@@ -106,6 +110,7 @@ final class Push implements AutoCloseable {
             AgentListener listener)
             throws IOException {
         this.trees = trees;
+        this.chain = chain;
         this.room = room;
         this.request = request;
         this.target = request.target();
@@ -122,7 +127,7 @@ final class Push implements AutoCloseable {
 
     /** The hashes of the newest whole copy at a path, which spare reading the unchanged files. */
     private static @Nullable TreeMetadata previousScan(SharedTrees trees, Path source) {
-        return trees.at(source, copy -> copy.path().equals(source.toString()) && copy.heldChunks() == null).stream()
+        return trees.at(source, copy -> copy.path().equals(source.toString()) && copy.hasAllBlockHashes()).stream()
                 .max(Comparator.comparingLong(tree -> tree.copy().version()))
                 .map(tree -> tree.folder().metadata())
                 .orElse(null);
@@ -141,7 +146,7 @@ final class Push implements AutoCloseable {
             throws AgentException, IOException, InterruptedException {
         ScanOptions screened = supervisor.prepare(listing, checkout, new StandIns(trees, source, folder));
         if (isDryRun) return TreeScanner.scan(source, screened, folder.metadata(), previous, progress);
-        ScanOptions options = screened.withObserver(patch);
+        ScanOptions options = chain == null ? screened.withObserver(patch) : screened;
         if (request.options().snapshot() && !takesSource()) return scanWithSnapshot(options);
         ScanResult scan = TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
         isScanned = true;
@@ -152,9 +157,9 @@ final class Push implements AutoCloseable {
     void store(ScanResult scan) throws IOException, InterruptedException {
         folder.writeManifest(scan.manifest());
         folder.metadata().writeDeferral(supervisor.deferral());
-        patchName = patch.finish();
+        if (chain == null) patchName = patch.finish();
         if (takesSource() && scan.summary().isSingleFile()) linkToSnapshot();
-        if (!request.options().snapshot() && previous != null && scan.cuts() != null)
+        if (chain == null && !request.options().snapshot() && previous != null && scan.cuts() != null)
             snapshotAdvice = SnapshotAdvice.of(previous, folder.metadata());
         folder.sync();
     }
@@ -170,47 +175,61 @@ final class Push implements AutoCloseable {
     /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
     PublishedVersion publish(
             ScanResult scan, PushReview review, TagMoves moves, TagMoves.@Nullable Permit permit, Optional<String> salt)
-            throws AgentException, IOException {
-        ScanSummary summary = scan.summary();
-        VersionDraft draft = new VersionDraft(
-                scan.id(),
-                scan.body(),
-                summary.totalFileBytes(),
-                summary.fileCount(),
-                request.message(),
-                attributes(scan.cuts(), review.base().union(supervisor.carried()), salt));
+            throws AgentException, IOException, InterruptedException {
+        Map<String, String> attributes = attributes(cutsOf(scan), review.base().union(supervisor.carried()), salt);
+        PublishListener listener = new PublishListener() {
+            @Override
+            public void replacing(ArtifactVersion current) throws AgentException, IOException {
+                supervisor.replacing(current);
+                reviewAgain(review, current);
+            }
+
+            @Override
+            public boolean isConditional() {
+                return request.has(Flag.IF_CURRENT)
+                        || review.folder().checkout() != null
+                        || supervisor.kind() == ServedCopy.Watched.BY_WATCH;
+            }
+
+            @Override
+            public void sending(ArtifactVersion version) throws IOException {
+                ServedCopy copy = ServedCopy.pushed(version, cutsOf(scan), source, request, supervisor.kind());
+                // A folder that is to be moved stays where it is after a failure, so it needs no recovery.
+                if (!isMoved()) folder.savePending(copy);
+                pending = copy;
+            }
+
+            @Override
+            public void refused() {
+                pending = null;
+            }
+        };
         try {
-            return moves.publish(target, permit, draft, new PublishListener() {
-                @Override
-                public void replacing(ArtifactVersion current) throws AgentException, IOException {
-                    supervisor.replacing(current);
-                    reviewAgain(review, current);
+            if (chain != null) {
+                try (FileIdentityTable identities =
+                        FileIdentityTable.openReadOnly(folder.metadata().identities())) {
+                    return chain.publish(
+                            target, new ScannedGoal(folder, identities, listener), request.message(), attributes);
                 }
-
-                @Override
-                public boolean isConditional() {
-                    return request.has(Flag.IF_CURRENT)
-                            || review.folder().checkout() != null
-                            || supervisor.kind() == ServedCopy.Watched.BY_WATCH;
-                }
-
-                @Override
-                public void sending(ArtifactVersion version) throws IOException {
-                    ServedCopy copy = ServedCopy.pushed(version, scan.cuts(), source, request, supervisor.kind());
-                    // A folder that is to be moved stays where it is after a failure, so it needs no recovery.
-                    if (!isMoved()) folder.savePending(copy);
-                    pending = copy;
-                }
-
-                @Override
-                public void refused() {
-                    pending = null;
-                }
-            });
+            }
+            ScanSummary summary = scan.summary();
+            VersionDraft draft = new VersionDraft(
+                    scan.id(),
+                    scan.body(),
+                    summary.totalFileBytes(),
+                    summary.fileCount(),
+                    request.message(),
+                    attributes);
+            return moves.publish(target, permit, draft, listener);
         } catch (AgentException e) {
             if (pending == null) throw e;
             throw e.reworded(e.getMessage() + "; repeating the command is safe", e.advice());
         }
+    }
+
+    /** A change names no cut list, since each of its files has its own. */
+    private @Nullable ContentId cutsOf(ScanResult scan) {
+        return chain == null ? scan.cuts() : null;
     }
 
     /** Another writer may have pushed since the review. */
@@ -225,7 +244,7 @@ final class Push implements AutoCloseable {
 
     /** Serves and records the copy, in place of those that it makes obsolete. */
     void serve(ScanResult scan, PublishedVersion published) throws IOException, InterruptedException {
-        ContentId cuts = scan.cuts();
+        ContentId cuts = cutsOf(scan);
         if (!published.created()) {
             if (cuts == null) cuts = keepSignedCutList(published.version());
             keepSignedPatch(published.version());

@@ -65,6 +65,7 @@ public final class TreePublisher {
     private final Artifacts artifacts;
     private final ShrinkGuard shrinkGuard;
     private final FormerVersions formerVersions;
+    private final ChainWriter chains;
     private final PushQuotas quotas;
     private final SubscribedFolders subscribed;
     private final PushHistory history;
@@ -74,6 +75,7 @@ public final class TreePublisher {
             Artifacts artifacts,
             ShrinkGuard shrinkGuard,
             FormerVersions formerVersions,
+            ChainWriter chains,
             PushQuotas quotas,
             SubscribedFolders subscribed,
             PushHistory history) {
@@ -81,6 +83,7 @@ public final class TreePublisher {
         this.artifacts = artifacts;
         this.shrinkGuard = shrinkGuard;
         this.formerVersions = formerVersions;
+        this.chains = chains;
         this.quotas = quotas;
         this.subscribed = subscribed;
         this.history = history;
@@ -179,10 +182,20 @@ public final class TreePublisher {
         supervisor.examineTag(lookups::current);
         PeerName signer = lookups.permit().signer();
         Optional<String> salt = lookups.salt();
+        boolean isChained = chains.isChained(target.tag(), lookups.current());
+        if (isChained) ChainWriter.requireNoStrategy(target);
         try (KeyedLock.Held _ = folder.lock();
                 Checkout checkout = folder.open().orElse(null);
                 Push push = new Push(
-                        trees, formerVersions, history::makeRoom, request, folder.path(), salt, supervisor, listener)) {
+                        trees,
+                        formerVersions,
+                        isChained ? chains : null,
+                        history::makeRoom,
+                        request,
+                        folder.path(),
+                        salt,
+                        supervisor,
+                        listener)) {
             ScanResult scan = push.scan(checkout == null ? listing : checkout.carryInto(listing), checkout, isDryRun);
             try (ScannedFolder scanned =
                     new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {
@@ -218,7 +231,7 @@ public final class TreePublisher {
      */
     private PublishedVersion publishTo(
             List<String> readers, PushTarget target, Push push, ScanResult scan, PushReview review)
-            throws AgentException, IOException {
+            throws AgentException, IOException, InterruptedException {
         ArtifactId artifact = artifactOf(target);
         Optional<List<String>> former = artifacts.readers().findNames(artifact.latest());
         List<String> dropped = former.orElse(List.of()).stream()
@@ -262,6 +275,11 @@ public final class TreePublisher {
     public @Nullable SignedVersion currentVersion(PushTarget target) throws AgentException {
         return TrackerProblems.explaining(() -> Optional.ofNullable(shrinkGuard.current(target)))
                 .orElse(null);
+    }
+
+    /** The writer of the target's chain; empty unless its tag follows one. */
+    public Optional<ChainWriter> chainOf(PushTarget target) throws AgentException, IOException {
+        return chains.isChained(target.tag(), currentVersion(target)) ? Optional.of(chains) : Optional.empty();
     }
 
     private ArtifactId artifactOf(PushTarget target) {

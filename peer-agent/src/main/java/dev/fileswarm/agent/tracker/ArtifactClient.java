@@ -17,12 +17,14 @@ import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +43,7 @@ public final class ArtifactClient {
     private static final JavaType TAGS = Json.type(Page.class, SignedTag.class);
     private static final JavaType VERSION = Json.type(SignedVersion.class);
     private static final JavaType VERSIONS = Json.type(Page.class, SignedVersion.class);
+    private static final JavaType CHANGES = Json.type(Page.class, StoredChange.class);
     private static final JavaType WRITERS = Json.type(SignedWriters.class);
 
     private final TrackerClient tracker;
@@ -90,6 +93,13 @@ public final class ArtifactClient {
         }
     }
 
+    /** The change of a version in base64url, unverified. */
+    public record StoredChange(long number, String change) {
+        public StoredChange {
+            Required.field("change", change);
+        }
+    }
+
     private record PublishBody(
             long number,
             String tree,
@@ -100,7 +110,8 @@ public final class ArtifactClient {
             String message,
             Map<String, String> attributes,
             String signature,
-            TagBody tag) {}
+            TagBody tag,
+            @Nullable String change) {}
 
     private record TagBody(String name, long counter, Map<String, String> attributes, String signature) {}
 
@@ -171,6 +182,13 @@ public final class ArtifactClient {
         return tracker.get(query.with("after", after).with("limit", limit), VERSIONS);
     }
 
+    /** Lists some of the changes up to a number, newest first. */
+    public List<StoredChange> changes(ArtifactId artifact, long through, int limit) throws TrackerException {
+        Query query = new Query(path(artifact.owner(), artifact.name()) + "/changes");
+        Page<StoredChange> page = tracker.get(query.with("through", through).with("limit", limit), CHANGES);
+        return page.items();
+    }
+
     public Sequence sequence(PeerName owner, ArtifactName name) throws TrackerException {
         return tracker.get(new Query(path(owner, name) + "/sequence"), SEQUENCE);
     }
@@ -194,6 +212,11 @@ public final class ArtifactClient {
      * the counter has been used.
      */
     public void publish(SignedTag tag) throws TrackerException {
+        publish(tag, null);
+    }
+
+    /** The same for a version that may be a change. That also conflicts if the tag has left its parent. */
+    public void publish(SignedTag tag, byte @Nullable [] change) throws TrackerException {
         SignedVersion version = tag.version();
         PublishBody body = new PublishBody(
                 version.number(),
@@ -205,14 +228,15 @@ public final class ArtifactClient {
                 version.message(),
                 version.attributes(),
                 version.signature(),
-                new TagBody(tag.name(), tag.counter(), tag.attributes(), tag.signature()));
+                new TagBody(tag.name(), tag.counter(), tag.attributes(), tag.signature()),
+                change == null ? null : Base64.getUrlEncoder().withoutPadding().encodeToString(change));
         Delivery delivery =
                 new Delivery(new Query(path(version.owner(), version.name()) + "/versions").causing(moveOf(tag)));
         try {
             tracker.deliver("POST", delivery, body, ExpectedBody.of(VERSION));
             // A repeat succeeds if the version is stored, even if the lost answer said that another tag had taken the
             // counter.
-            if (delivery.isInDoubt() && !hasReached(tag)) moveTag(tag);
+            if (change == null && delivery.isInDoubt() && !hasReached(tag)) moveTag(tag);
         } catch (TrackerException e) {
             if (!(e instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_CONFLICT)))
                 throw delivery.failed(e);

@@ -181,6 +181,7 @@ public final class FakeArtifacts {
     synchronized Object publish(FakeTracker.FakePeer owner, String name, Map<String, Object> body) {
         Map<String, Object> version = new LinkedHashMap<>(body);
         Map<String, Object> tag = new LinkedHashMap<>((Map<String, Object>) version.remove("tag"));
+        version.remove("change");
         version.putAll(Map.of("owner", owner.name, "ownerKey", owner.key, "name", name));
         long number = ((Number) version.get("number")).longValue();
         Artifact artifact = artifacts.computeIfAbsent(key(owner.name, name), key -> new Artifact());

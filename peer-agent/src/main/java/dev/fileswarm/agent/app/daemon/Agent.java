@@ -5,6 +5,7 @@ import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.Grants;
 import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
@@ -65,6 +66,7 @@ import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -143,6 +145,7 @@ public final class Agent implements AgentService, AutoCloseable {
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
             Library library = new Library(sharing);
+            FileHashes fileHashes = opened.add(new FileHashes(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
             this.sharedFiles = opened.add(new SharedFiles(catalogue, library, sharing));
             OfferSync offers = new OfferSync(tracker, settings.name(), sharedFiles);
             this.standing = new Standing(sessions, told, offers, bans);
@@ -154,7 +157,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     tracker,
                     identity,
                     cluster,
-                    new PeerNetwork.Users(standing, grants, bans, people, feed, library, meetings, told),
+                    new PeerNetwork.Users(standing, grants, bans, people, feed, library, fileHashes, meetings, told),
                     traffic,
                     timers,
                     opened);
@@ -179,7 +182,7 @@ public final class Agent implements AgentService, AutoCloseable {
             Path store = settings.file(HomeFile.STORE);
             CacheBudget cacheBudget = new CacheBudget(settings.pushCacheBytes(), settings.room());
             SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, cacheBudget, work, told));
-            this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees, work);
+            this.held = new HeldContent(catalogue, library, fileHashes, sharedFiles, shares, sharedTrees, work);
             new Transit(store, library).restore();
             held.restore();
             told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));

@@ -42,6 +42,7 @@ import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.Traffic;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
+import dev.fileswarm.agent.push.ChainWriter;
 import dev.fileswarm.agent.push.FormerVersions;
 import dev.fileswarm.agent.push.PushQuotas;
 import dev.fileswarm.agent.push.PushRecovery;
@@ -117,7 +118,8 @@ record DownloadServices(
                 settings.name());
         recorder.store().tidy();
         Restorer restorer = new Restorer(recorder);
-        TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners, restorer);
+        TreeIndexes indexes = new TreeIndexes(
+                indexCache, transfers, owners, restorer, network.artifacts().changes(), storage.fileHashes());
         HeldTrees held = new HeldTrees(storage.library(), storage.trees());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
@@ -126,6 +128,7 @@ record DownloadServices(
                 artifacts,
                 new ShrinkGuard(network.tracker().artifacts(), settings.name()),
                 new FormerVersions(artifacts, held, indexes::fetchIfAvailable),
+                new ChainWriter(artifacts, indexes.chains()),
                 new PushQuotas(network.tracker(), network.announcer(), storage.trees()),
                 VersionMetadata::describe,
                 recorder);
@@ -213,6 +216,7 @@ record DownloadServices(
                 artifacts,
                 storage.library(),
                 indexCache,
+                indexes,
                 transfers,
                 network.pool(),
                 restorer,

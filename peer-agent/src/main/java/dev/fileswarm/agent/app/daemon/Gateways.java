@@ -9,6 +9,7 @@ import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.reader.LocalData;
 import dev.fileswarm.agent.download.stream.OnDemandTransfers;
 import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.download.tree.TreeIndexes;
 import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
 import dev.fileswarm.agent.gateway.http.ArtifactsRoute;
@@ -70,6 +71,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Artifacts artifacts,
             Library library,
             IndexCache indexes,
+            TreeIndexes trees,
             Transfers transfers,
             PeerPool pool,
             Restorer history,
@@ -152,7 +154,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     settings.privateArtifacts(),
                     settings.released() ? TagReading.RELEASED : TagReading.NEWEST);
             ArtifactReader artifacts =
-                    new ArtifactReader(served, reader, parts.indexes(), parts.history(), parts.links());
+                    new ArtifactReader(served, reader, parts.indexes(), parts.trees(), parts.history(), parts.links());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<PeerName> trusted = settings.trustedBy(agent.name());

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.watch.Watches;
@@ -28,7 +29,13 @@ import org.jspecify.annotations.NullMarked;
 /** The library, and the owners of the holds that outlast a restart: files and trees. */
 @NullMarked
 record HeldContent(
-        Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees, WorkBudget work) {
+        Catalogue catalogue,
+        Library library,
+        FileHashes fileHashes,
+        SharedFiles files,
+        Shares shares,
+        SharedTrees trees,
+        WorkBudget work) {
 
     /** Long enough to sign in. */
     private static final Duration FIRST_RECOVERY = Duration.ofSeconds(2);

@@ -21,7 +21,9 @@ import dev.fileswarm.agent.people.BanList;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.PeerSources;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
@@ -41,6 +43,7 @@ record PeerNetwork(Listener listener, Lanes lanes, PeerPool pool, DuplicateIdent
             People people,
             EventFeed feed,
             Library library,
+            FileHashes fileHashes,
             Meetings meetings,
             AgentLog told) {}
 
@@ -69,7 +72,7 @@ record PeerNetwork(Listener listener, Lanes lanes, PeerPool pool, DuplicateIdent
                         users.grants()),
                 name -> people.blockList().isBlocked(name) || users.bans().isBanned(name),
                 users.bans()::isRevoked,
-                (content, scope) -> users.library().findForPeer(content, scope).orElse(null),
+                new PeerSources(users.library(), users.fileHashes()),
                 transport,
                 lanes,
                 new PoolListeners(users.told(), people.links(), users.meetings()),

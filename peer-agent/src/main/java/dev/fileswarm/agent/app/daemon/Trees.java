@@ -14,6 +14,7 @@ import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.TreeRemover;
 import dev.fileswarm.agent.history.link.GuestLinkSubjects;
 import dev.fileswarm.agent.history.restore.History;
+import dev.fileswarm.agent.push.ChainWriter;
 import dev.fileswarm.agent.push.TreePublisher;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
@@ -53,6 +54,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link TreesService}. */
@@ -200,22 +202,25 @@ record Trees(
 
     @Override
     public void checkRollout(RolloutRequest request) throws AgentException, IOException {
-        Reference artifact = request.reference();
-        artifacts
-                .moves()
-                .requireWritable(new PushTarget(artifact.owner(), artifact.name(), request.tag(), request.strategy()));
+        artifacts.moves().requireWritable(targetOf(request));
     }
 
     @Override
     public TagChange rollBack(RolloutRequest request, boolean further)
             throws AgentException, IOException, InterruptedException {
+        Optional<ChainWriter> chain = publisher.chainOf(targetOf(request));
         return checkingWatches(
-                artifacts.moves().rollBack(request.reference(), request.tag(), request.strategy(), further));
+                chain.isPresent()
+                        ? chain.get().rollBack(targetOf(request))
+                        : artifacts.moves().rollBack(request.reference(), request.tag(), request.strategy(), further));
     }
 
     @Override
     public Reference rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException {
-        return artifacts.moves().rollbackTarget(request.reference(), request.tag(), request.strategy(), further);
+        Optional<ChainWriter> chain = publisher.chainOf(targetOf(request));
+        return chain.isPresent()
+                ? chain.get().rollbackTarget(targetOf(request)).reference()
+                : artifacts.moves().rollbackTarget(request.reference(), request.tag(), request.strategy(), further);
     }
 
     @Override
@@ -291,6 +296,11 @@ record Trees(
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return estimates.estimate(request, listener);
+    }
+
+    private static PushTarget targetOf(RolloutRequest request) {
+        return new PushTarget(
+                request.reference().owner(), request.reference().name(), request.tag(), request.strategy());
     }
 
     private TagChange checkingWatches(TagChange change) {

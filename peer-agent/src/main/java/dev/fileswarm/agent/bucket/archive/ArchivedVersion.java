@@ -116,7 +116,10 @@ public final class ArchivedVersion {
     public long restoreFiles(TreeIndex index, PathFilter filter, Path root, LongConsumer progress)
             throws AgentException, IOException, InterruptedException {
         VersionRecord.Part body = record.parts().getLast();
-        if (!index.body().equals(body.content())) throw wrongMap(body);
+        boolean fits = record.derived() == null
+                ? index.body().equals(body.content())
+                : index.body().layout().equals(body.content().layout());
+        if (!fits) throw wrongMap(body);
         ObjectMap map = readMap(body);
         BitSet missing = new BitSet();
         BitSet objects = new BitSet();

@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.bucket.archive;
 
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.folder.served.ComputedBody;
 import dev.fileswarm.agent.folder.served.MetadataSource;
+import dev.fileswarm.agent.folder.served.SharedTree;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -16,6 +19,7 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -138,6 +142,7 @@ public final class BucketArchive implements AutoCloseable {
      *
      * @param writers null unless a writer has signed the version
      * @param cutList empty if the version has none, or no machine serves it
+     * @param checkpoint the contents of the checkpoint, if the version is a change
      * @param progress hears how many bytes of the body are in the bucket
      */
     public void upload(
@@ -145,31 +150,43 @@ public final class BucketArchive implements AutoCloseable {
             @Nullable SignedWriters writers,
             Path indexFile,
             Optional<MetadataSource> cutList,
+            List<MetadataSource> checkpoint,
             LongConsumer progress)
             throws AgentException, IOException, InterruptedException {
         WriteLease.Term term = lease.acquire();
         ArtifactVersion version = ArtifactVersion.of(signed);
-        ContentSource body = localBody(version).orElseThrow(BucketArchive::localCopyGone);
-        long[] ends;
-        try (TreeIndex index = TreeIndex.open(indexFile)) {
-            ends = ObjectCuts.ofBody(index.files(), index.body().sizeBytes());
-        }
+        ContentSource copy = localBody(version).orElseThrow(BucketArchive::localCopyGone);
         ContentUpload contents = new ContentUpload(prefix, version.scope(), shared.cache(), term, served::isSuspect);
+        ContentId bodyId;
         ContentId bodyMap;
-        try {
-            bodyMap = contents.upload(body, ends, progress);
+        try (TreeIndex index = TreeIndex.open(indexFile);
+                ComputedBody computed = version.tree().isChange()
+                        ? new ComputedBody(
+                                (SharedTree) copy, index, shared.cache().temporaryFile())
+                        : null) {
+            ContentSource body = computed == null ? copy : computed;
+            bodyId = body.content();
+            bodyMap = contents.upload(
+                    body, ObjectCuts.ofBody(index.files(), index.body().sizeBytes()), progress);
         } catch (IOException e) {
-            if (!localBody(version).equals(Optional.of(body))) throw localCopyGone();
+            if (!localBody(version).equals(Optional.of(copy))) throw localCopyGone();
             throw e;
         }
+        ContentId indexId = version.tree().isChange()
+                ? new StreamHasher().hash(indexFile)
+                : version.tree().index();
+        List<VersionRecord.Mapped> mapped = new ArrayList<>();
+        for (MetadataSource content : checkpoint)
+            mapped.add(new VersionRecord.Mapped(content.content(), contents.upload(content)));
         VersionRecord record = new VersionRecord(
                 FormatMarker.FORMAT,
                 shared.cluster(),
                 signed,
                 writers,
-                contents.upload(new MetadataSource(version.tree().index(), indexFile)),
+                contents.upload(new MetadataSource(indexId, indexFile)),
                 cutList.isPresent() ? contents.upload(cutList.get()) : null,
-                bodyMap);
+                bodyMap,
+                version.tree().isChange() ? new VersionRecord.Derived(indexId, bodyId, mapped) : null);
         term.require();
         BucketPath written = prefix.write(record);
         prefix.remove(

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.bucket.archive;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
@@ -152,6 +153,13 @@ final class BucketSource implements ContentSource {
     public void read(BlockRun run, ByteBuffer into) throws IOException {
         verify(run.chunk());
         readAt(into, layout.offsetOf(run));
+    }
+
+    /** Fills the buffer from any offset. */
+    void readRange(ByteBuffer into, long offset) throws IOException {
+        for (int chunk :
+                new ByteSpan(offset, offset + into.remaining()).chunks(layout).toArray()) verify(new ChunkIndex(chunk));
+        readAt(into, offset);
     }
 
     @Override

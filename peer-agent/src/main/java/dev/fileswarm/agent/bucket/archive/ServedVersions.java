@@ -6,6 +6,9 @@ import dev.fileswarm.agent.bucket.http.ParallelRequests;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Marker;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.name.Reference;
@@ -47,6 +50,9 @@ final class ServedVersions {
         }
     }
 
+    /** The holds that serve a version's files by id, and that mark a version without a body as complete. */
+    private record ById(BucketFiles files, Hold ofFiles, Hold ofVersion) {}
+
     private final Buckets.Shared shared;
     private final ArtifactPrefix prefix;
     private final WriteLease lease;
@@ -57,6 +63,7 @@ final class ServedVersions {
     /** For each incomplete content, the problem of one of its objects. */
     private final Map<VersionRecord.Part, AgentException> lost = new ConcurrentHashMap<>();
 
+    private final Map<VersionRecord, ById> byId = new HashMap<>();
     private final Set<VersionRecord> verified = new HashSet<>();
 
     /** Why each of the other records of this cluster has failed verification. */
@@ -150,8 +157,33 @@ final class ServedVersions {
             shared.library().add(source.hold());
             if (!source.held().equals(before)) shared.library().announce(source.content());
         });
+        verified.forEach(this::serveById);
         auditedNanos = shared.clock().nanos();
         if (!lost.values().stream().allMatch(StoredObject::isLasting)) requestAudit();
+    }
+
+    private void serveById(VersionRecord record) {
+        boolean isChange = record.derived() != null;
+        ById holds = byId.computeIfAbsent(record, _ -> {
+            BucketFiles files = new BucketFiles(
+                    sourceOf(record.parts().getFirst()), sourceOf(record.parts().getLast()), shared.cache());
+            Hold ofFiles = new FileHold(files, prefix.artifact(), record.scope(), /* isAnnounced= */ isChange).hold();
+            shared.library().serve(ofFiles);
+            return new ById(
+                    files,
+                    ofFiles,
+                    new Hold(
+                            new Marker.OfVersion(record.version().body()),
+                            Hold.Reason.BUCKET,
+                            record.scope(),
+                            prefix.artifact()));
+        });
+        if (isChange && lossOf(record).isEmpty()) shared.library().serve(holds.ofVersion());
+        else if (isChange) shared.library().withdraw(holds.ofVersion());
+    }
+
+    private BucketSource sourceOf(VersionRecord.Part part) {
+        return Objects.requireNonNull(sources.get(part));
     }
 
     private Optional<AgentException> problemOf(
@@ -202,6 +234,15 @@ final class ServedVersions {
     }
 
     private void withdrawAllBut(Set<VersionRecord.Part> parts) {
+        byId.entrySet().removeIf(entry -> {
+            if (verified.contains(entry.getKey())
+                    && parts.containsAll(entry.getKey().parts())) return false;
+            shared.library().withdraw(entry.getValue().ofFiles());
+            if (entry.getKey().derived() != null)
+                shared.library().withdraw(entry.getValue().ofVersion());
+            entry.getValue().files().close();
+            return true;
+        });
         sources.forEach((part, source) -> {
             if (!parts.contains(part)) shared.library().withdraw(source.hold());
         });

@@ -42,7 +42,7 @@ public record Transit(Path storeFolder, Library library) {
     /** The tracker judges a version with an empty body by its index. */
     private static ContentId decisive(TreeId tree, ContentId body) {
         ContentId content = body;
-        return content.sizeBytes() > 0 ? content : tree.index();
+        return content.sizeBytes() > 0 ? content : tree.content();
     }
 
     private Path folder() {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the id that the signatures cover
  * @param writers null unless a writer has signed the version
+ * @param derived null unless the version is a change
  * @param index like {@code cuts} and {@code body}, the id of that content's {@link ObjectMap}
  */
 record VersionRecord(
@@ -27,12 +28,33 @@ record VersionRecord(
         @Nullable SignedWriters writers,
         ContentId index,
         @Nullable ContentId cuts,
-        ContentId body) {
+        ContentId body,
+        @Nullable Derived derived) {
     /** A content of the version, and the id of its map. */
     record Part(ContentId content, ContentId map, Scope scope) {}
 
+    /**
+     * What the archive has computed for a version that names neither an index nor a body. No signature covers it.
+     *
+     * @param index like {@code body}, the id of the content itself
+     * @param checkpoint the contents of the chain's checkpoint
+     */
+    record Derived(ContentId index, ContentId body, List<Mapped> checkpoint) {
+        Derived {
+            if (index == null || body == null || checkpoint == null)
+                throw new IllegalArgumentException("not a record of this format");
+        }
+    }
+
+    record Mapped(ContentId content, ContentId map) {}
+
     VersionRecord {
-        if (format != FormatMarker.FORMAT || cluster == null || version == null || index == null || body == null)
+        if (format != FormatMarker.FORMAT
+                || cluster == null
+                || version == null
+                || index == null
+                || body == null
+                || version.tree().isChange() != (derived != null))
             throw new IllegalArgumentException("not a record of this format");
     }
 
@@ -62,10 +84,12 @@ record VersionRecord(
     /** The index comes first, and the body last. */
     List<Part> parts() {
         List<Part> parts = new ArrayList<>();
-        parts.add(new Part(version.tree().index(), index, scope()));
+        parts.add(new Part(derived == null ? version.tree().index() : derived.index(), index, scope()));
+        if (derived != null)
+            derived.checkpoint().forEach(one -> parts.add(new Part(one.content(), one.map(), scope())));
         Optional<ContentId> cutList = cutListOf(version.attributes());
         if (cuts != null && cutList.isPresent()) parts.add(new Part(cutList.get(), cuts, scope()));
-        parts.add(new Part(version.body(), body, scope()));
+        parts.add(new Part(derived == null ? version.body() : derived.body(), body, scope()));
         return parts;
     }
 }

@@ -182,9 +182,15 @@ public final class PartFile implements AutoCloseable {
         return chunks.held();
     }
 
+    /** Records how much of a tree has come file by file, which no chunk of the map shows. A later run continues such data. */
+    public void recordBytesByFile(long bytes) throws IOException {
+        DurableFiles.writeUnsynced(names.data().resolve(ReceivedBytes.BY_FILE), Long.toString(bytes));
+    }
+
     /** What came, verified or not. */
     public long receivedBytes() {
-        return ReceivedBytes.of(content.layout(), map);
+        return ReceivedBytes.of(content.layout(), map)
+                + (file instanceof SingleFileData ? 0 : ReceivedBytes.byFile(names.data()));
     }
 
     public boolean isComplete() {
@@ -481,7 +487,10 @@ public final class PartFile implements AutoCloseable {
                     file) {
                 if (isFinished) return;
                 if (isGone) names.deleteMapAlone();
-                else if (held().isEmpty() && partial().isEmpty() && unchecked.isEmpty()) closeAndDelete();
+                else if (held().isEmpty()
+                        && partial().isEmpty()
+                        && unchecked.isEmpty()
+                        && ReceivedBytes.byFile(names.data()) == 0) closeAndDelete();
                 else if (unchecked.isEmpty() && isHealthy()) flush(); // else the map says more than is known here
             } catch (IOException e) {
                 throw Failures.of(e, "close", names.data());

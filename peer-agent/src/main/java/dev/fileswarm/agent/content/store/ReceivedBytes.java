@@ -8,11 +8,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.BitSet;
 
 /** How much of an unfinished file has come, as its map says; whether it is right shows when the file is opened. */
 final class ReceivedBytes {
+    /** The note in a staging folder that has the bytes which have come file by file. */
+    static final String BY_FILE = "received-bytes";
+
     private ReceivedBytes() {}
+
+    /** Returns 0 for a single file, and for a staging folder without that note. */
+    static long byFile(Path data) {
+        try {
+            return Files.isRegularFile(data.resolve(BY_FILE))
+                    ? Long.parseLong(Files.readString(data.resolve(BY_FILE)))
+                    : 0;
+        } catch (IOException | NumberFormatException lostInAPowerCut) {
+            return 1;
+        }
+    }
 
     /** Of a file that is open here. */
     static long of(ChunkLayout layout, PartMap map) {
@@ -33,7 +48,7 @@ final class ReceivedBytes {
             MapHeader header = MapHeader.decode(map.readNBytes(MapLayout.HEADER_BYTES));
             if (!new MapHeader(content.toString(), fileName).equals(header)) return 0;
             map.skipNBytes(places.blocks(0) - MapLayout.HEADER_BYTES);
-            long bytes = 0;
+            long bytes = byFile(names.data());
             for (int index = 0; index < layout.chunkCount(); index++) {
                 BitSet blocks = BitSet.valueOf(map.readNBytes(places.blockBytesPerChunk()));
                 bytes += layout.lengthOf(new ChunkIndex(index), blocks);

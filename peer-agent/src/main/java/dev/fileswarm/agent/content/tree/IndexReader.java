@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.content.PathRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -241,7 +242,7 @@ final class IndexReader {
     }
 
     private int rankAt(int at) {
-        return TreePaths.rank(Byte.toUnsignedInt(path[at]));
+        return PathRules.rank(Byte.toUnsignedInt(path[at]));
     }
 
     private String pathText() {

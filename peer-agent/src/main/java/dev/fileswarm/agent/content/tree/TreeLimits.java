@@ -1,16 +1,15 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.protocol.content.PathRules;
 import dev.fileswarm.protocol.content.TreeId;
 
 /** The limits of the format. An index beyond them is invalid on every machine. */
 public final class TreeLimits {
     public static final int MAX_ENTRIES = 5_000_000;
 
-    /** Of one name, in UTF-8. Linux's NAME_MAX. */
-    public static final int MAX_NAME_BYTES = 255;
+    public static final int MAX_NAME_BYTES = PathRules.MAX_NAME_BYTES;
 
-    /** Of a path or a link target, in UTF-8. Linux's PATH_MAX without the terminator. */
-    public static final int MAX_PATH_BYTES = 4095;
+    public static final int MAX_PATH_BYTES = PathRules.MAX_PATH_BYTES;
 
     /** Of all paths and link targets together. Prefix compression would otherwise let a small index cost much work. */
     public static final long MAX_TOTAL_PATH_BYTES = 800_000_000;
@@ -32,6 +31,6 @@ public final class TreeLimits {
 
     /** Refuses an index by its size alone, so that a receiver need not fetch it first. */
     public static void requireIndexSize(TreeId tree) throws InvalidIndexException {
-        requireIndexSize(tree.index().sizeBytes());
+        if (!tree.isChange()) requireIndexSize(tree.index().sizeBytes());
     }
 }

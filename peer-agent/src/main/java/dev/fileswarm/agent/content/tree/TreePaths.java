@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree;
 
 import dev.fileswarm.agent.base.text.Utf8;
+import dev.fileswarm.protocol.content.PathRules;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -11,12 +12,7 @@ public final class TreePaths {
 
     /** Compares in index order: by UTF-8 bytes, with {@code /} below every other byte. */
     public static int compare(String left, String right) {
-        if (left.equals(right)) return 0; // the usual case when two versions are merged, and much faster than the loop
-        int length = Math.min(left.length(), right.length());
-        for (int at = 0; at < length; at++) {
-            if (left.charAt(at) != right.charAt(at)) return rank(left.codePointAt(at)) - rank(right.codePointAt(at));
-        }
-        return left.length() - right.length();
+        return PathRules.compare(left, right);
     }
 
     /** The last name of a path. */
@@ -65,31 +61,13 @@ public final class TreePaths {
     static int compare(byte[] left, int leftLength, byte[] right) {
         int at = Arrays.mismatch(left, 0, leftLength, right, 0, right.length);
         if (at < 0 || at == leftLength || at == right.length) return leftLength - right.length;
-        return rank(Byte.toUnsignedInt(left[at])) - rank(Byte.toUnsignedInt(right[at]));
-    }
-
-    /** The sort key of a byte or a code point. */
-    static int rank(int character) {
-        return character == '/' ? -1 : character;
+        return PathRules.rank(Byte.toUnsignedInt(left[at])) - PathRules.rank(Byte.toUnsignedInt(right[at]));
     }
 
     /** Says why the bytes are not a path, as a predicate such as "is absolute". */
     static Optional<String> pathProblem(byte[] path, int length) {
-        if (length > 0 && path[0] == '/') return Optional.of("is absolute");
-        int start = 0;
-        for (int end = 0; end <= length; end++) {
-            if (end < length && path[end] != '/') continue;
-            int nameBytes = end - start;
-            if (nameBytes == 0) return Optional.of("has an empty name");
-            if (nameBytes <= 2 && path[start] == '.' && path[end - 1] == '.') {
-                return Optional.of("has \".\" or \"..\" as a name");
-            }
-            if (nameBytes > TreeLimits.MAX_NAME_BYTES) {
-                return Optional.of("has a name of more than " + TreeLimits.MAX_NAME_BYTES + " bytes");
-            }
-            start = end + 1;
-        }
-        return textProblem(path, length);
+        Optional<String> problem = PathRules.problem(path, length);
+        return problem.isPresent() ? problem : textProblem(path, length);
     }
 
     /** Says why the bytes are not text that a file system can store. */

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class Job {
             @Nullable String problem,
             @Nullable FetchReport report,
             @Nullable RunningDownload engine,
+            AgentEvent.@Nullable Progress progress,
             @Nullable String queuedReason,
             @Nullable StepProgress step,
             @Nullable String lossCause) {}
@@ -62,6 +64,10 @@ final class Job {
 
     @GuardedBy("this")
     private @Nullable RunningDownload engine;
+
+    /** Of a download that has no single engine. */
+    @GuardedBy("this")
+    private AgentEvent.@Nullable Progress progress;
 
     @GuardedBy("this")
     private @Nullable String problem;
@@ -140,7 +146,7 @@ final class Job {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(request, state, problem, report, engine, queuedReason, step, lossCause);
+        return new Snapshot(request, state, problem, report, engine, progress, queuedReason, step, lossCause);
     }
 
     synchronized JobRecord toRecord() {
@@ -185,12 +191,19 @@ final class Job {
     /** Puts an engine under the control of this job, and applies a pause or stop that came before it. */
     synchronized void attach(RunningDownload started) {
         engine = started;
+        progress = null;
         switch (state) {
             case RUNNING -> {}
             case SUSPENDED -> started.pause();
             case STOPPING, CANCELLING -> started.cancel();
             default -> throw new IllegalStateException("a job that is " + state + " has no worker");
         }
+    }
+
+    synchronized void setProgress(AgentEvent.Progress latest) {
+        engine = null;
+        step = null;
+        progress = latest;
     }
 
     /** Records why the job waits for another download of its content; null when it no longer does. */
@@ -262,6 +275,7 @@ final class Job {
     synchronized void end(JobOutcome outcome) {
         moveTo(stateAfter(outcome));
         engine = null;
+        progress = null;
         queuedReason = null;
         step = null;
         if (outcome instanceof JobOutcome.Completed completed)

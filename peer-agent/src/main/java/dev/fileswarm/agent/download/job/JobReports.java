@@ -37,9 +37,10 @@ final class JobReports {
         StepProgress step = job.step();
         if (step != null && step.bytesTotal() > 0)
             return idleStatus(job, bytesOnDisk, step.name() + ", " + step.percent() + "%");
-        if (engine == null) return idleStatus(job, bytesOnDisk, job.queuedReason());
-        AgentEvent.Progress progress = progress(job, engine.progress());
-        boolean isFetchingIndex = !engine.content().equals(job.request().contentId());
+        AgentEvent.Progress progress = engine == null ? job.progress() : progress(job, engine.progress());
+        if (progress == null) return idleStatus(job, bytesOnDisk, job.queuedReason());
+        boolean isFetchingIndex =
+                engine != null && !engine.content().equals(job.request().contentId());
         if (isFetchingIndex) return idleStatus(job, bytesOnDisk, progress.waitingFor());
         return new DownloadStatus(
                 job.request().fileName(),

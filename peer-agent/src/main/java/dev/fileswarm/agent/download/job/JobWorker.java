@@ -151,6 +151,11 @@ final class JobWorker implements JobControl {
     }
 
     @Override
+    public void progressed(AgentEvent.Progress progress) {
+        job.setProgress(progress);
+    }
+
+    @Override
     public boolean isPaused() {
         return job.state() == JobState.SUSPENDED;
     }

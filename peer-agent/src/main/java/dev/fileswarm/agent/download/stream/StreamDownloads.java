@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.ModeLimits;
+import dev.fileswarm.agent.download.byid.FileReader;
 import dev.fileswarm.agent.download.transfer.JobControl;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.tree.FileProgress;
@@ -72,7 +73,7 @@ public final class StreamDownloads {
             List<ByteSpan> spans = Plans.wanted(request).stream()
                     .map(chunk -> ByteSpan.of(layout, chunk))
                     .toList();
-            return new StreamWriter(request, spans, out).run(readers, listener);
+            return new StreamWriter(request, spans, null, out).run(readers, listener);
         } finally {
             running.decrementAndGet();
         }
@@ -96,7 +97,10 @@ public final class StreamDownloads {
                     ? null
                     : new TarOutput(index, download.filter(), request.fileName(), limits::of, out);
             AgentListener counting = files.addTo(listener, () -> tar == null ? 0 : tar.writtenFiles());
-            FetchReport report = new StreamWriter(request, spans, tar == null ? out : tar).run(readers, counting);
+            FileReader byId = download.id().isChange()
+                    ? indexes.chains().readFiles(request.tree(), lease.index(), request.options())
+                    : null;
+            FetchReport report = new StreamWriter(request, spans, byId, tar == null ? out : tar).run(readers, counting);
             if (tar != null) tar.finish();
             return report.ofTree(Path.of("-"), download.report(files, index));
         } catch (AgentException e) {

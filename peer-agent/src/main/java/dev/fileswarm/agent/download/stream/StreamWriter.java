@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.stream;
 
 import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.download.byid.FileReader;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.transfer.FetchReports;
 import dev.fileswarm.agent.service.download.FetchHandle;
@@ -37,6 +38,10 @@ final class StreamWriter {
 
     private final FetchRequest request;
     private final List<ByteSpan> spans;
+
+    /** Null unless the spans are those of a version without a body. */
+    private final @Nullable FileReader byId;
+
     private final OutputStream out;
     private final long totalBytes;
     private final long startNanos = System.nanoTime();
@@ -47,9 +52,10 @@ final class StreamWriter {
     private volatile boolean isWriting;
     private volatile int lastByte;
 
-    StreamWriter(FetchRequest request, List<ByteSpan> spans, OutputStream out) {
+    StreamWriter(FetchRequest request, List<ByteSpan> spans, @Nullable FileReader byId, OutputStream out) {
         this.request = request;
         this.spans = spans;
+        this.byId = byId;
         this.out = out;
         this.totalBytes = spans.stream().mapToLong(ByteSpan::lengthBytes).sum();
     }
@@ -83,7 +89,8 @@ final class StreamWriter {
 
     private DownloadSummary copy(ContentReader reader) throws AgentException, IOException, InterruptedException {
         try {
-            reader.copy(request.scopedContent(), spans, this::write);
+            if (byId == null) reader.copy(request.scopedContent(), spans, this::write);
+            else byId.copy(reader, spans, (_, _) -> false, this::write);
             isWriting = true;
             out.flush();
         } catch (IOException e) {
@@ -91,7 +98,7 @@ final class StreamWriter {
             throw ErrorCode.OUTPUT_CLOSED.exception(
                     "the output was closed before all was written: " + e.getMessage(), "");
         }
-        return reader.finishDownloads();
+        return reader.finishDownloads().after(byId == null ? DownloadSummary.NOTHING : byId.fetched());
     }
 
     private void write(ByteBuffer bytes) throws IOException {
@@ -131,9 +138,10 @@ final class StreamWriter {
 
     private FetchReport report(DownloadSummary fetched) {
         ContentId content = request.contentId();
-        ChunkSet chunks = ChunkSet.none(content.layout().chunkCount());
-        spans.forEach(
-                span -> span.chunks(content.layout()).mapToObj(ChunkIndex::new).forEach(chunks::add));
+        ChunkSet chunks = byId == null ? ChunkSet.none(content.chunkCount()) : ChunkSet.all(content.chunkCount());
+        if (byId == null)
+            spans.forEach(span ->
+                    span.chunks(content.layout()).mapToObj(ChunkIndex::new).forEach(chunks::add));
         boolean hasLastByte = !spans.isEmpty() && spans.getLast().end() == content.sizeBytes();
         return FetchReports.of(
                 content,

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download.transfer;
 
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +40,9 @@ public interface JobControl {
 
     /** Puts an engine under the control of the job. */
     default void engineStarted(RunningDownload engine) {}
+
+    /** Says how far a download is that has no single engine. */
+    default void progressed(AgentEvent.Progress progress) {}
 
     /** At least one byte has been written. May be called repeatedly. */
     default void dataArrived() {}

@@ -33,7 +33,7 @@ public record TreeDownload(ContentId body, TreeRequest tree, FetchOptions option
     }
 
     /** All of a version. */
-    static TreeDownload of(ArtifactVersion version, FetchOptions options) throws AgentException {
+    public static TreeDownload of(ArtifactVersion version, FetchOptions options) throws AgentException {
         return of(
                 version.body().toString(),
                 TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true),
@@ -58,7 +58,7 @@ public record TreeDownload(ContentId body, TreeRequest tree, FetchOptions option
     /** The id of the version's cut list. One that is malformed or too long for the body is ignored. */
     Optional<ContentId> cutList() {
         try {
-            return Optional.ofNullable(tree.cuts())
+            return Optional.ofNullable(id.isChange() ? null : tree.cuts())
                     .map(ContentId::parse)
                     .filter(list -> list.sizeBytes() <= CutList.maxSizeBytes(body.sizeBytes()));
         } catch (IllegalArgumentException e) {
@@ -68,7 +68,7 @@ public record TreeDownload(ContentId body, TreeRequest tree, FetchOptions option
 
     /** The version's patch. A name that is malformed, or that belongs to no plausible patch, is ignored. */
     Optional<PatchName> patch() {
-        return Optional.ofNullable(tree.patch())
+        return Optional.ofNullable(id.isChange() ? null : tree.patch())
                 .flatMap(PatchName::parse)
                 .filter(name -> name.content().sizeBytes() > 0
                         && name.content().sizeBytes() < body.sizeBytes()

@@ -41,9 +41,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class TreeFetcher {
-    /** Puts a fully staged body in place, while its partial data and its patch are still open. */
+    /** Puts a fully staged tree in place, while its partial data and its patch are still open. Without a body, it has no chunks. */
     interface Placer {
-        void place(BodyTransfer body, Optional<PatchFile> patch, AgentListener listener)
+        void place(PartFile part, ChunkSet verified, ChunkSet edges, Optional<PatchFile> patch, AgentListener listener)
                 throws AgentException, IOException, InterruptedException;
     }
 
@@ -154,7 +154,12 @@ public final class TreeFetcher {
             FetchReport report = FetchReports.of(part, summary, foundBytes);
 
             isPlacing = true;
-            placer.place(body, patch.file(), counting);
+            placer.place(
+                    part,
+                    body.verified(),
+                    body.plan().edges().filter(body.verified()::contains),
+                    patch.file(),
+                    counting);
             long wireBytes = report.wireBytes() + cutListWireBytes.get() + patch.wireBytes();
             return new JobResult(report.withSavings(report.reusedBytes() + copiedBytes, wireBytes), true);
         } finally {
@@ -164,6 +169,29 @@ public final class TreeFetcher {
                 unfinished.closeFailed(request); // after a failure here, the next run verifies the files again
             provisional.close();
             library.announce(request.contentId());
+        }
+    }
+
+    /** The same for a version that has no body. Its files come by id. */
+    JobResult fetchByFile(
+            FetchRequest.Tree request,
+            TreeUpdate update,
+            FileProgress files,
+            JobControl job,
+            AgentListener listener,
+            Placer placer)
+            throws AgentException, IOException, InterruptedException {
+        PartFile part = unfinished.open(
+                request, new StagingOpener(request, indexes, update), job.isAwaited(), job.cancellable(listener));
+        boolean isPlacing = false;
+        try (StagingById staging = new StagingById(request, update, part, job, indexes.chains(), library)) {
+            FetchReport report = staging.fill(history, room, files, listener);
+            isPlacing = staging.isToBePlaced();
+            if (isPlacing) placer.place(part, part.held(), part.held(), Optional.empty(), listener);
+            return new JobResult(report, isPlacing);
+        } finally {
+            unfinished.release(part);
+            if (isPlacing) unfinished.closeFailed(request);
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.download.tree;
 
+import dev.fileswarm.agent.artifact.Changes;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.IndexSeal;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.download.transfer.JobControl;
 import dev.fileswarm.agent.download.transfer.MetadataPhase;
 import dev.fileswarm.agent.download.transfer.Plans;
@@ -21,6 +24,7 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.signing.Scope;
@@ -41,18 +45,28 @@ public final class TreeIndexes {
     private static final Logger log = LoggerFactory.getLogger(TreeIndexes.class);
     private static final long NEEDED_CUT_LIST_TIMEOUT_SECONDS = 10;
     private static final long SPARE_CUT_LIST_TIMEOUT_SECONDS = 1;
-    private static final long OPTIONAL_INDEX_TIMEOUT_SECONDS = 5;
+    static final long OPTIONAL_INDEX_TIMEOUT_SECONDS = 5;
 
     private final IndexCache cache;
     private final Transfers transfers;
     private final TreeOwners owners;
     private final Restorer history;
+    private final ChainIndexes derived;
+    private final FileHashes hashes;
 
-    public TreeIndexes(IndexCache cache, Transfers transfers, TreeOwners owners, Restorer history) {
+    public TreeIndexes(
+            IndexCache cache,
+            Transfers transfers,
+            TreeOwners owners,
+            Restorer history,
+            Changes changes,
+            FileHashes hashes) {
         this.cache = cache;
         this.transfers = transfers;
         this.owners = owners;
         this.history = history;
+        this.derived = new ChainIndexes(cache, changes);
+        this.hashes = hashes;
     }
 
     /** Where the index is once it has been fetched. */
@@ -89,10 +103,14 @@ public final class TreeIndexes {
     /** The cached files of a version. The cut list is null if the version names none, and may be missing. */
     public record Cached(Path index, @Nullable Path cutList) {}
 
-    /** Caches those of the two files that are intact, and asks no peer. Fails unless the cache then has a valid index. */
+    /** Caches those of the two files that are intact, and asks no peer if the version has a body. Fails unless the cache then has a valid index. */
     public Cached takeFrom(ArtifactVersion version, Path index, Path cutList)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(version, FetchOptions.DEFAULT);
+        // Nothing proves the index of a change but the chain itself.
+        if (version.tree().isChange())
+            return new Cached(
+                    fetch(version, FetchOptions.givingUpAfter(OPTIONAL_INDEX_TIMEOUT_SECONDS), _ -> {}), null);
         Path cachedCuts = cutListOf(download);
         if (cachedCuts != null) {
             Files.createDirectories(Objects.requireNonNull(cachedCuts.getParent()));
@@ -134,10 +152,36 @@ public final class TreeIndexes {
         transfers.library().awaitExpected(download.body()); // a transfer looks for local copies only when it starts
         owners.remember(download);
         return cache.open(download.tree(), download.body(), file -> {
-            if (!history.restoreIndex(download.tree(), file))
-                wireBytes.accept(
-                        transfer(download, download.id().index(), base, download.options(), file, job, listener));
+            if (history.restoreIndex(download.tree(), file)) return;
+            ChainIndexes.Fetch fetch = (content, into) ->
+                    wireBytes.accept(transfer(download, content, base, download.options(), into, job, listener));
+            if (download.id().isChange()) derived.derive(download.tree(), file, fetch);
+            else fetch.fetch(download.id().index(), file);
         });
+    }
+
+    /** Fetches the contents of a version's checkpoint from whoever sends them within this time. */
+    ChainIndexes.Fetch briefFetch(TreeRequest version, long patienceSeconds) {
+        FetchOptions options = FetchOptions.givingUpAfter(patienceSeconds);
+        TreeDownload download = new TreeDownload(
+                version.id().standInForBody(version.size()), version, options, version.id(), PathFilter.ALL);
+        return (content, file) ->
+                transfer(download, content, Optional.empty(), options, file, JobControl.NONE, _ -> {});
+    }
+
+    /** Returns the index of a change without checking it against the version's totals, which a faulty change may miss. */
+    Path deriveUnchecked(TreeRequest version) throws AgentException, IOException, InterruptedException {
+        Path file = fileOf(version);
+        if (Files.exists(file) && !IndexSeal.isIndexOf(version.id(), file)) Files.delete(file);
+        Files.createDirectories(cache.folder());
+        if (!Files.exists(file) && !history.restoreIndex(version, file))
+            derived.derive(version, file, briefFetch(version, OPTIONAL_INDEX_TIMEOUT_SECONDS));
+        return file;
+    }
+
+    /** What else a reader needs of the versions that are changes. */
+    public ChainVersions chains() {
+        return new ChainVersions(this, derived, transfers, hashes);
     }
 
     /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */

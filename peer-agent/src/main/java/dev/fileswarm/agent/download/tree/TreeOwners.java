@@ -17,7 +17,7 @@ public final class TreeOwners {
 
     synchronized void remember(TreeDownload download) {
         PeerName owner = download.owner();
-        owners.putLast(download.id().index(), owner);
+        owners.putLast(download.id().content(), owner);
         owners.putLast(download.body(), owner);
         download.cutList().ifPresent(cutList -> owners.putLast(cutList, owner));
         download.patch().ifPresent(patch -> owners.putLast(patch.content(), owner));

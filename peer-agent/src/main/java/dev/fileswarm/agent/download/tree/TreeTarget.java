@@ -174,7 +174,7 @@ public final class TreeTarget implements JobTarget {
     private JobResult update(TreeDownload download, boolean mayFollowChanges, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
 
-        Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
+        Optional<LeasedCopy> base = download.id().isChange() ? Optional.empty() : heldTrees.deltaBaseFor(request);
         HashingEvents hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
         try (IndexCache.Lease lease = indexes.open(
                         download, base.map(LeasedCopy::indexAsBase), job, listener, indexWireBytes::addAndGet);
@@ -204,13 +204,14 @@ public final class TreeTarget implements JobTarget {
         }
     }
 
-    private TreeSeeder.Arrival arrivalOf(TreeUpdate update) {
+    private TreeSeeder.Arrival arrivalOf(TreeUpdate update) throws InterruptedException {
         return new TreeSeeder.Arrival(
                 request.tree(),
                 request.target(),
                 update.index(),
                 indexes.fileOf(request.tree()),
                 indexes.cutListOf(update.download()),
+                indexes.chains().checkpointOf(request.tree(), /* mayFetch= */ true),
                 update.needed(),
                 update.targetCopy().event(),
                 history.recorder().cachingOf(request.tree()));
@@ -336,7 +337,9 @@ public final class TreeTarget implements JobTarget {
                 throws AgentException, IOException, InterruptedException {
             FileProgress files = new FileProgress(update.index(), arrival.present());
             try {
-                JobResult ofBody = fetcher.fetch(attempt, update, base, files, job, events, this::place);
+                JobResult ofBody = request.tree().id().isChange()
+                        ? fetcher.fetchByFile(attempt, update, files, job, events, this::place)
+                        : fetcher.fetch(attempt, update, base, files, job, events, this::place);
                 return ofBody.isFinished() ? delivered(ofBody.report(), files, earlierWireBytes) : ofBody;
             } catch (AgentException | StoreException e) {
                 boolean isKeptFile = e instanceof KeptFileDamagedException
@@ -346,16 +349,17 @@ public final class TreeTarget implements JobTarget {
             }
         }
 
-        private void place(BodyTransfer body, Optional<PatchFile> patch, AgentListener events)
+        private void place(
+                PartFile part, ChunkSet verified, ChunkSet edges, Optional<PatchFile> patch, AgentListener events)
                 throws AgentException, IOException, InterruptedException {
-            PartFile part = body.part();
-            ChunkSet verified = body.verified();
             StagedTree staged = (StagedTree) part.data();
-            Manifest manifest = part.manifest().orElseThrow();
+            Optional<Manifest> manifest = request.tree().id().isChange()
+                    ? Optional.empty()
+                    : Optional.of(part.manifest().orElseThrow());
             TargetWorkingCopy copy = update.targetCopy();
             ModeLimits limits = history.limitsOf(request, update.index(), request.target(), copy.hasBase());
-            staged.complete(
-                    manifest, verified, update.plan(), request.destination().umask(), limits, checking);
+            if (manifest.isPresent()) staged.verify(manifest.get(), verified, checking);
+            staged.complete(update.plan(), request.destination().umask(), limits);
             long bytes = part.receivedBytes();
             events.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
             try (KeyedLock.Held _ = copy.lock();
@@ -366,7 +370,7 @@ public final class TreeTarget implements JobTarget {
                 // The tree is in place, and pruning depends on its record, so a cancellation must not stop this.
                 FetchHandle<Boolean> seeding = FetchHandle.start(request.fileName(), _ -> {}, _ -> {
                     copy.settle(supersession);
-                    seeder.seed(arrival, staged, body.plan().edges().filter(verified::contains), manifest, patch);
+                    seeder.seed(arrival, staged, edges, manifest, patch);
                     return true;
                 });
                 seeding.awaitEnd();
@@ -377,7 +381,10 @@ public final class TreeTarget implements JobTarget {
         private JobResult delivered(FetchReport ofBody, FileProgress files, long earlierWireBytes) {
             TreeReport tree = update.download()
                     .report(files, update.index())
-                    .serving(files.countServed(fetcher.servedChunks(request)))
+                    .serving(
+                            request.tree().id().isChange()
+                                    ? files.total()
+                                    : files.countServed(fetcher.servedChunks(request)))
                     .superseding(update.targetCopy().superseded());
             // The body has padding, and of a part it has the neighbours' bytes.
             FetchReport report = ofBody.withSavings(

@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -289,6 +290,19 @@ final class TreeUpdate implements AutoCloseable {
         if (plan != null) return;
         for (String note : UnstoredEntries.describe(filter().entriesOf(index), Platform.current()))
             listener.on(new AgentEvent.Note(note));
+    }
+
+    /** The files at the same path in the target, in the version that a subscription builds on, and in the paths of {@code --reuse}. */
+    List<Path> similarTo(TreeEntry.File file) {
+        TreeRequest.HardLinks subscribed = download.tree().hardLinks();
+        Stream<Path> former =
+                Stream.ofNullable(subscribed == null ? null : subscribed.base()).map(Path::of);
+        return Stream.of(Stream.of(request.target()), former, request.options().reusePaths().stream())
+                .flatMap(roots -> roots)
+                .map(root ->
+                        Files.isDirectory(root) && !index.isSingleFile() ? BodyRange.locate(index, root, file) : root)
+                .filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
+                .toList();
     }
 
     private KeptFiles kept() {

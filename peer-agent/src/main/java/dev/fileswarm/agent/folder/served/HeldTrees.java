@@ -98,7 +98,7 @@ public final class HeldTrees {
                 .filter(tree ->
                         named.contains(tree.root()) || tree.copy().artifact().equals(wanted.artifact()))
                 .filter(tree -> !tree.copy().tree().equals(wanted.id()))
-                .filter(tree -> !tree.held().isEmpty() && Files.exists(tree.root()))
+                .filter(HeldTrees::hasSomeBody)
                 .min(Comparator.comparing((SharedTree tree) -> !named.contains(tree.root()))
                         .thenComparingLong(tree -> Math.abs(tree.copy().version() - wanted.version())))
                 .flatMap(HeldTrees::lease);
@@ -110,9 +110,13 @@ public final class HeldTrees {
                 .filter(tree -> tree.copy().artifact().equals(artifact)
                         && tree.copy().version() == version
                         && tree.copy().scope().equals(scope))
-                .filter(tree -> !tree.held().isEmpty() && Files.exists(tree.root()))
+                .filter(HeldTrees::hasSomeBody)
                 .max(Comparator.comparingInt(tree -> tree.held().size()))
                 .flatMap(HeldTrees::lease);
+    }
+
+    private static boolean hasSomeBody(SharedTree tree) {
+        return tree.copy().hasBody() && !tree.held().isEmpty() && Files.exists(tree.root());
     }
 
     /** Fails if a download would build on the files of another, private artifact, because its result is served to other readers. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeLimits;
@@ -36,6 +37,10 @@ public final class IndexCache implements AutoCloseable {
     /** A held tree has a link of its own to its index, so the cache only saves fetching it again. */
     private static final Duration KEEP_UNUSED = Duration.ofDays(7);
 
+    /** A busy chain has many checkpoints, and a copy has links of its own to the one that it serves. */
+    private static final Duration KEEP_UNUSED_CHECKPOINT = Duration.ofHours(1);
+
+    private static final String CHECKPOINT_PREFIX = "checkpoint-";
     private static final int MAX_OPEN = 16;
     private static final int MAX_VERSIONS_PER_ARTIFACT = 16;
     private static final String PATCH_PREFIX = "patch-";
@@ -99,6 +104,20 @@ public final class IndexCache implements AutoCloseable {
         return folder.resolve("cuts-" + content);
     }
 
+    /** Where the change of a version is once it has been read. */
+    public Path fileOfChange(TreeRequest version) {
+        return folder.resolve("change-" + version.id() + version.scope().suffix());
+    }
+
+    /** Where the index or the annex of a checkpoint is once it has been fetched. */
+    public Path fileOfCheckpoint(ScopedContent content) {
+        return folder.resolve(CHECKPOINT_PREFIX + content);
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
     /** Where a patch is while its version is being downloaded. */
     public Path fileOfPatch(ScopedContent content) {
         return folder.resolve(PATCH_PREFIX + content);
@@ -106,8 +125,11 @@ public final class IndexCache implements AutoCloseable {
 
     /** Whether a file of this cache has the content. A damaged file is deleted. */
     public static boolean isIntact(Path file, ContentId content) throws IOException, InterruptedException {
-        if (!Files.exists(file)) return false;
-        if (!new StreamHasher().hash(file).equals(content)) {
+        return Files.exists(file) && keepIf(new StreamHasher().hash(file).equals(content), file);
+    }
+
+    private static boolean keepIf(boolean isIntact, Path file) throws IOException {
+        if (!isIntact) {
             Files.deleteIfExists(file);
             return false;
         }
@@ -123,7 +145,7 @@ public final class IndexCache implements AutoCloseable {
             TreeLimits.requireIndexSize(id);
             Lease lease = openAsRecent(version, id, loader);
             TreeIndex index = lease.index();
-            if (index.body().equals(body)
+            if ((id.isChange() || index.body().equals(body))
                     && index.totalFileBytes() == version.size()
                     && index.fileCount() == version.files()) return lease;
             lease.close();
@@ -151,6 +173,7 @@ public final class IndexCache implements AutoCloseable {
 
     private Set<Path> filesOf(TreeRequest version) {
         Path index = fileOf(version);
+        if (version.id().isChange()) return Set.of(index, fileOfChange(version));
         if (version.cuts() == null) return Set.of(index);
         try {
             return Set.of(index, fileOfCutList(new ScopedContent(ContentId.parse(version.cuts()), version.scope())));
@@ -199,7 +222,7 @@ public final class IndexCache implements AutoCloseable {
         if (lease != null) return lease;
         synchronized (validating) {
             lease = leaseIfOpen(file);
-            if (lease != null || !isIntact(file, id.index())) return lease;
+            if (lease != null || !Files.exists(file) || !keepIf(IndexSeal.isIndexOf(id, file), file)) return lease;
             FileStamp stamp = FileStamp.of(file);
             return lease(file, new Entry(TreeIndex.open(file), stamp, new AtomicInteger(1)));
         }
@@ -223,9 +246,10 @@ public final class IndexCache implements AutoCloseable {
 
     private synchronized void evictUnused() {
         if (!Files.isDirectory(folder)) return;
-        Instant usedBefore = Instant.now().minus(KEEP_UNUSED);
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
+                boolean isCheckpoint = file.getFileName().toString().startsWith(CHECKPOINT_PREFIX);
+                Instant usedBefore = Instant.now().minus(isCheckpoint ? KEEP_UNUSED_CHECKPOINT : KEEP_UNUSED);
                 long usedMillis = file.toFile().lastModified(); // 0 for a partial file that has just been renamed
                 boolean isOld =
                         usedMillis > 0 && Instant.ofEpochMilli(usedMillis).isBefore(usedBefore);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.served;
 
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
@@ -27,8 +28,11 @@ public final class LeasedCopy implements HeldTree, AutoCloseable {
     }
 
     /** The index, and then the cut list if this copy has one. */
-    public List<MetadataSource> metadata() {
-        return tree.metadata();
+    public List<MetadataSource> metadata() throws IOException {
+        Path index = tree.folder().metadata().index();
+        return record().hasBody()
+                ? tree.metadata()
+                : List.of(new MetadataSource(new StreamHasher().hash(index), index));
     }
 
     public BaseContent bodyAsBase() {

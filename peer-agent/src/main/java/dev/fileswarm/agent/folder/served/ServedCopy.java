@@ -172,6 +172,16 @@ public record ServedCopy(
         return artifact.at(new Reference.Version(version));
     }
 
+    /** Without a body, the copy serves its files only by id, and {@link #body} is the version's stand-in. */
+    public boolean hasBody() {
+        return !tree.isChange();
+    }
+
+    /** Whether the copy has the hashes of the blocks of all its files, from which a later scan can go on. */
+    public boolean hasAllBlockHashes() {
+        return heldChunks == null && (hasBody() || push != null);
+    }
+
     boolean isDownloaded() {
         return origin == Origin.DOWNLOADED;
     }

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ContentId;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -158,6 +159,26 @@ public record ServedCopyFolder(Path path) {
         return path.resolve("originals");
     }
 
+    /** Links the contents of a chain's checkpoint into this folder. They are not synced, and are verified before they are served. */
+    public void addCheckpoint(List<MetadataSource> contents) throws IOException {
+        Folders.deleteRecursively(checkpointFolder());
+        Files.createDirectory(checkpointFolder());
+        for (MetadataSource content : contents)
+            Placement.linkOrCopy(
+                    content.file(), checkpointFolder().resolve(content.content().toString()));
+    }
+
+    List<MetadataSource> checkpoint() {
+        File[] files = checkpointFolder().toFile().listFiles((_, name) -> name.matches("[0-9a-f]{64}-[1-9][0-9]{0,9}"));
+        return Stream.of(files == null ? new File[0] : files)
+                .map(file -> new MetadataSource(ContentId.parse(file.getName()), file.toPath()))
+                .toList();
+    }
+
+    private Path checkpointFolder() {
+        return path.resolve("checkpoint");
+    }
+
     EdgeChunks edges(ContentId body) {
         return new EdgeChunks(path.resolve("edges"), body.layout());
     }
@@ -245,7 +266,7 @@ public record ServedCopyFolder(Path path) {
 
     /** Makes the metadata durable, before the record refers to it. */
     public void sync() throws IOException {
-        SteadyFile.sync(manifestFile());
+        if (Files.exists(manifestFile())) SteadyFile.sync(manifestFile());
         syncExceptManifest();
     }
 

@@ -7,13 +7,16 @@ import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileIds;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
+import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.serve.OpenFiles;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a {@link ServedCopy}, seen through its open metadata. Thread-safe. */
@@ -47,8 +51,12 @@ public final class ServedFiles implements Closeable {
     private final TreeMetadata metadata;
     private final Set<Path> standIns = new HashSet<>();
     private final boolean followsLinks;
-    private final Manifest manifest;
+
+    /** Null for a version that has no body. */
+    private final @Nullable Manifest manifest;
+
     private final TreeIndex index;
+    private final FileIds ids;
     private final BlockHashFile blockHashes;
     private final FileIdentityTable identities;
 
@@ -56,6 +64,9 @@ public final class ServedFiles implements Closeable {
     private final BitSet mapped;
 
     private final OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES, OpenFiles.IDLE_TIME);
+
+    /** The identities under which a request has found files to differ. */
+    private final Map<Integer, FileIdentity> rejected = new ConcurrentHashMap<>();
 
     /** The large file of the last read. The next read is usually in it too, and then needs no search in the index. */
     private volatile TreeEntry.@Nullable File lastLarge;
@@ -67,7 +78,7 @@ public final class ServedFiles implements Closeable {
             ServedCopy copy,
             Path root,
             ServedCopyFolder folder,
-            Manifest manifest,
+            @Nullable Manifest manifest,
             TreeIndex index,
             BlockHashFile blockHashes,
             FileIdentityTable identities,
@@ -76,6 +87,7 @@ public final class ServedFiles implements Closeable {
         this.followsLinks = copy.followsLinks();
         this.manifest = manifest;
         this.index = index;
+        this.ids = new FileIds(index);
         this.blockHashes = blockHashes;
         this.identities = identities;
         this.mapped = mapped;
@@ -87,7 +99,7 @@ public final class ServedFiles implements Closeable {
     }
 
     static ServedFiles open(ServedCopy copy, Path root, ServedCopyFolder folder) throws IOException {
-        Manifest manifest = folder.readManifest(copy.body());
+        Manifest manifest = copy.hasBody() ? folder.readManifest(copy.body()) : null;
         TreeIndex index = folder.metadata().openIndex();
         BlockHashFile blockHashes = null;
         try {
@@ -116,8 +128,36 @@ public final class ServedFiles implements Closeable {
         return cachePlan;
     }
 
-    Manifest manifest() {
+    Manifest manifest() throws ChunkWithdrawnException {
+        if (manifest == null) throw new ChunkWithdrawnException();
         return manifest;
+    }
+
+    FileIds ids() {
+        return ids;
+    }
+
+    boolean isMapped(TreeEntry.File file) {
+        return mapped.get(file.number());
+    }
+
+    /** Returns the file on disk if it is unchanged. Each read fails once that is no longer so. */
+    Optional<FileBytes> readerOf(TreeEntry.File file, boolean mayHash) throws IOException {
+        if (isMapped(file)) return Optional.empty();
+        Path path = locate(file);
+        FileCheck found = check(file, path);
+        try {
+            if (found.verdict() == FileCheck.Verdict.TOUCHED && mayHash && isIntact(file, rejected))
+                found = check(file, path);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        FileIdentity identity = found.identity();
+        if (found.verdict() != FileCheck.Verdict.UNCHANGED || identity == null) return Optional.empty();
+        return Optional.of((into, offset) -> {
+            SteadyFile.readOnce(path, into, offset);
+            if (!hasIdentity(file, path, identity)) throw new FileSystemException(path + " has changed");
+        });
     }
 
     BaseFiles asBase() {
@@ -154,6 +194,10 @@ public final class ServedFiles implements Closeable {
 
     boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
         return identities.matches(file.number(), identity);
+    }
+
+    byte[] blockHashes(long firstBlock, int count) throws IOException {
+        return blockHashes.read(firstBlock, count);
     }
 
     byte[] blockHashes(BlockRun run) throws IOException {

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
+import dev.fileswarm.agent.swarm.library.FileHold;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -63,6 +64,7 @@ public final class SharedTree implements ContentSource {
     private final Optional<MetadataSource> patch;
     private final ServedFilesHandle handle;
     private final PushCache cache;
+    private final CopyFiles byId;
     private final OriginalFiles originals;
     private final boolean isCached;
     private final ChunkSet edges;
@@ -100,17 +102,11 @@ public final class SharedTree implements ContentSource {
         this.body = copy.body();
         this.folder = folder;
         this.root = copy.origin() == ServedCopy.Origin.SNAPSHOT ? folder.snapshot() : Path.of(copy.path());
-        MetadataSource index =
-                new MetadataSource(copy.tree().index(), folder.metadata().index());
-        this.metadata = copy.cuts() == null
-                ? List.of(index)
-                : List.of(
-                        index,
-                        new MetadataSource(
-                                ContentId.parse(copy.cuts()), folder.metadata().cuts()));
+        this.metadata = copy.hasBody() ? indexAndCutList(copy, folder) : folder.checkpoint();
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new ServedFilesHandle(copy, root, folder);
         this.cache = new PushCache(folder.cache(), budget);
+        this.byId = new CopyFiles(this::openToServe, cache, this::mayServeFromCache);
         this.originals = new OriginalFiles(folder.originals(), budget);
         this.isCached = isPushedInPlace() || Files.isDirectory(folder.cache());
         this.edges = folder.edges(body).stored();
@@ -118,6 +114,17 @@ public final class SharedTree implements ContentSource {
         this.listener = listener;
         this.corrupt = ChunkSet.none(body.layout().chunkCount());
         this.held = copy.isMissing() ? corrupt.copy() : servable();
+    }
+
+    private static List<MetadataSource> indexAndCutList(ServedCopy copy, ServedCopyFolder folder) {
+        MetadataSource index =
+                new MetadataSource(copy.tree().index(), folder.metadata().index());
+        return copy.cuts() == null
+                ? List.of(index)
+                : List.of(
+                        index,
+                        new MetadataSource(
+                                ContentId.parse(copy.cuts()), folder.metadata().cuts()));
     }
 
     /** The chunks that are held while no file has changed. */
@@ -155,13 +162,13 @@ public final class SharedTree implements ContentSource {
         }
     }
 
-    /** The index, and the cut list if this copy has it. */
+    /** The index, and the cut list if this copy has it. Without a body, the contents of the checkpoint. */
     List<MetadataSource> metadata() {
         return metadata;
     }
 
     public Optional<MetadataSource> cutList() {
-        return metadata.stream().skip(1).findFirst();
+        return copy.hasBody() ? metadata.stream().skip(1).findFirst() : Optional.empty();
     }
 
     boolean hasPatch(ContentId content) {
@@ -174,7 +181,8 @@ public final class SharedTree implements ContentSource {
         if (copy.isMissing()) return List.of(ofBody);
         Stream<Hold> ofMetadata = Stream.concat(patch.stream(), metadata.stream())
                 .map(source -> source.hold(copy.scope()).in(copy.artifact()));
-        return Stream.concat(ofMetadata, Stream.of(ofBody)).toList();
+        Hold ofFiles = new FileHold(byId, copy.artifact(), copy.scope(), !copy.hasBody()).hold();
+        return Stream.concat(ofMetadata, Stream.of(ofFiles, ofBody)).toList();
     }
 
     Optional<String> changedFile() {
@@ -187,6 +195,12 @@ public final class SharedTree implements ContentSource {
 
     public boolean isDoubted() {
         return isDoubted;
+    }
+
+    /** The same as {@link #open}, for a request of a peer. */
+    private ServedFilesHandle.Lease openToServe() throws IOException {
+        wasRead = true;
+        return open();
     }
 
     public ServedFilesHandle.Lease open() throws IOException {
@@ -205,6 +219,7 @@ public final class SharedTree implements ContentSource {
 
     @Override
     public void read(BlockRun run, ByteBuffer into) throws IOException {
+        if (!copy.hasBody()) throw new ChunkWithdrawnException();
         wasRead = true;
         cache.uploads().note();
         ByteBuffer blocks = into.slice();
@@ -227,7 +242,7 @@ public final class SharedTree implements ContentSource {
 
     @Override
     public boolean readFiles(ByteBuffer into, long offset) throws IOException {
-        if (isDoubted || copy.isMissing()) return false;
+        if (isDoubted || copy.isMissing() || !copy.hasBody()) return false;
         wasRead = true;
         try (ServedFilesHandle.Lease lease = handle.lease()) {
             return !lease.files().hasMappedFiles()
@@ -266,6 +281,10 @@ public final class SharedTree implements ContentSource {
 
     /** Returns the chunks that cannot be served without a file. */
     private List<ChunkIndex> chunksNeeding(ServedFiles open, TreeEntry.File file) throws IOException {
+        if (!copy.hasBody())
+            return mayServeFromCache() && cache.covers(open, file.bodyOffset(), file.bodyEnd())
+                    ? List.of()
+                    : ChunkSet.all(body.chunkCount()).stream().toList();
         List<ChunkIndex> overlapping = BodyRange.chunksOf(body, file).toList();
         if (!mayServeFromCache()) return overlapping;
 
@@ -304,6 +323,7 @@ public final class SharedTree implements ContentSource {
 
     @Override
     public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
+        if (!copy.hasBody()) throw new ChunkWithdrawnException();
         try (ServedFilesHandle.Lease lease = handle.lease()) {
             return lease.files().blockHashes(new BlockRun(chunk, first, count));
         }
@@ -318,7 +338,8 @@ public final class SharedTree implements ContentSource {
     void postponeFirstCheck() {
         checks.postpone(
                 WorkBudget.Kind.COPIES,
-                FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes());
+                FIRST_PAUSE_NANOS_PER_INDEX_BYTE
+                        * folder.metadata().index().toFile().length());
     }
 
     /** Takes over the cache of a copy that this one makes obsolete. Call this before the tree is served. */

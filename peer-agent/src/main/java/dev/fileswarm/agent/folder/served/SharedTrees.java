@@ -8,6 +8,7 @@ import dev.fileswarm.agent.folder.working.PrivateFolders;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.swarm.library.FileHold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -249,6 +250,8 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             if (tree.content().equals(content))
                 return Optional.of(tree.copy().reference().toString());
+            if (FileHold.idOf(tree.copy().artifact(), tree.copy().scope()).equals(content))
+                return Optional.of("files of " + tree.copy().artifact());
             if (tree.hasPatch(content))
                 return Optional.of("the patch of " + tree.copy().reference());
             if (tree.metadata().stream().anyMatch(source -> source.content().equals(content)))

@@ -5,10 +5,12 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.BodyCheck;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.ProvenFiles;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -21,6 +23,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -50,6 +54,7 @@ public final class TreeSeeder {
      * A tree that is at its target, with its validated index.
      *
      * @param cutList where the verified cut list is if it could be fetched; null if the version has none
+     * @param checkpoint the contents of the checkpoint that could be fetched, if the version is a change
      * @param present selects the files that the target has as the tree has them
      * @param event what the target's working copy records; null for a subscription
      * @param caching gives the former bytes of the edited files if the copy is to be cached like a push
@@ -60,6 +65,7 @@ public final class TreeSeeder {
             TreeIndex index,
             Path indexFile,
             @Nullable Path cutList,
+            List<MetadataSource> checkpoint,
             PathFilter present,
             @Nullable FolderEvent event,
             Supplier<Optional<LocalBytes>> caching) {
@@ -70,9 +76,9 @@ public final class TreeSeeder {
         }
     }
 
-    /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
+    /** Fills the block hashes and identities of a new copy, and its manifest if it has a body. */
     private interface HashSource {
-        Manifest fill(ServedCopyFolder into) throws IOException, InterruptedException;
+        void fill(ServedCopyFolder into) throws IOException, InterruptedException;
     }
 
     /** Stops serving a copy that was deleted from the target, which would claim chunks that the new download has yet to fetch. */
@@ -102,7 +108,8 @@ public final class TreeSeeder {
     }
 
     /** Serves a tree that has just been downloaded, without hashing it again. */
-    public void seed(Arrival arrival, StagedTree staged, ChunkSet edges, Manifest manifest, Optional<PatchFile> patch)
+    public void seed(
+            Arrival arrival, StagedTree staged, ChunkSet edges, Optional<Manifest> manifest, Optional<PatchFile> patch)
             throws InterruptedException {
         // The staged chunks also have the bytes of the neighbours that the user has edited.
         LocalBytes fetched = file -> Stream.of((into, offset) -> staged.read(into, file.bodyOffset() + offset));
@@ -110,8 +117,9 @@ public final class TreeSeeder {
             Files.copy(staged.metadata().blockHashes(), into.metadata().blockHashes());
             Files.copy(staged.metadata().identities(), into.metadata().identities());
             staged.moveDeferredInto(into.metadata());
-            into.edges(manifest.content()).store(edges, staged::read);
-            return manifest;
+            if (manifest.isEmpty()) return;
+            into.edges(manifest.get().content()).store(edges, staged::read);
+            into.writeManifest(manifest.get());
         });
     }
 
@@ -122,7 +130,7 @@ public final class TreeSeeder {
                 arrival,
                 Optional.empty(),
                 LocalBytes.NONE,
-                into -> hash(arrival.index(), arrival.target(), into.metadata(), progress));
+                into -> hash(arrival.request().id(), arrival.index(), arrival.target(), into, progress));
         return true;
     }
 
@@ -145,7 +153,7 @@ public final class TreeSeeder {
         try (TreeIndex index =
                 TreeIndex.open(Files.copy(indexFile, folder.metadata().index()))) {
             files.write(folder.snapshot());
-            folder.writeManifest(hash(index, folder.snapshot(), folder.metadata(), progress));
+            hash(version.tree(), index, folder.snapshot(), folder, progress);
             Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
             folder.markAccountedFor();
             folder.sync();
@@ -155,15 +163,22 @@ public final class TreeSeeder {
         }
     }
 
-    private static Manifest hash(TreeIndex index, Path root, TreeMetadata into, HashProgress progress)
+    /** Fails unless the files are those of the tree. */
+    private static void hash(TreeId tree, TreeIndex index, Path root, ServedCopyFolder into, HashProgress progress)
             throws IOException, InterruptedException {
-        recordIdentities(index, root, into); // before hashing, so that a later change is noticed
-        try (BlockHashFile hashes = BlockHashFile.open(into.blockHashes())) {
-            ChunkSet all = ChunkSet.all(index.body().layout().chunkCount());
-            BlockHashRepair.compute(
-                    hashes, index.body(), all, (buffer, offset) -> readBody(index, root, buffer, offset), progress);
-            return hashes.manifest(index.body());
+        recordIdentities(index, root, into.metadata()); // before hashing, so that a later change is noticed
+        try (BlockHashFile hashes = BlockHashFile.open(into.metadata().blockHashes())) {
+            hashFiles(index, root, hashes, progress);
+            if (tree.isChange()) BodyCheck.verify(index, root, hashes, PathFilter.ALL, new ProvenFiles(), progress);
+            else into.writeManifest(hashes.manifest(index.body()));
         }
+    }
+
+    static void hashFiles(TreeIndex index, Path root, BlockHashFile into, HashProgress progress)
+            throws IOException, InterruptedException {
+        ChunkSet all = ChunkSet.all(index.body().chunkCount());
+        BlockHashRepair.compute(
+                into, index.body(), all, (buffer, offset) -> readBody(index, root, buffer, offset), progress);
     }
 
     /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
@@ -177,12 +192,20 @@ public final class TreeSeeder {
             metadata.writeRootPath(arrival.index().rootPath());
             Path cutList = arrival.cutList();
             if (cutList != null && Files.exists(cutList)) Placement.linkOrCopy(cutList, metadata.cuts());
-            ChunkSet held = arrival.present().chunksWithin(arrival.index());
-            folder.writeManifest(hashes.fill(folder));
+            boolean hasBody = !arrival.request().id().isChange();
+            ContentId body = hasBody
+                    ? arrival.index().body()
+                    : arrival.request().id().standInForBody(arrival.request().size());
+            ChunkSet held = hasBody
+                    ? arrival.present().chunksWithin(arrival.index())
+                    : ChunkSet.all(body.chunkCount())
+                            .filter(_ -> arrival.present().selectsAll());
+            hashes.fill(folder);
+            if (!hasBody) folder.addCheckpoint(arrival.checkpoint());
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
             Optional<LocalBytes> edited = arrival.caching().get();
-            boolean isCached = edited.isPresent() && arrival.isWhole();
+            boolean isCached = edited.isPresent() && arrival.isWhole() && hasBody;
             if (isCached) Files.createDirectory(folder.cache());
             else if (edited.isPresent())
                 new OriginalsCollector(trees, arrival.request(), arrival.target(), folder)
@@ -194,7 +217,7 @@ public final class TreeSeeder {
             trees.add(
                     ServedCopy.downloaded(
                             arrival.request(),
-                            arrival.index().body(),
+                            body,
                             Files.exists(metadata.cuts()),
                             RealPaths.ofOrSame(arrival.target()),
                             held),
@@ -234,7 +257,7 @@ public final class TreeSeeder {
         }
     }
 
-    private static void readBody(TreeIndex index, Path root, ByteBuffer into, long offset) throws IOException {
+    static void readBody(TreeIndex index, Path root, ByteBuffer into, long offset) throws IOException {
         BodyRange.read(index, offset, into, (file, fileOffset, part) -> {
             SteadyFile.readOnce(BodyRange.locate(index, root, file), part, fileOffset);
         });

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.gateway.http;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.download.reader.ContentReader;
+import dev.fileswarm.agent.download.tree.TreeDownload;
+import dev.fileswarm.agent.download.tree.TreeIndexes;
 import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
@@ -10,6 +12,7 @@ import dev.fileswarm.agent.history.restore.Restorer;
 import dev.fileswarm.agent.history.restore.SupersededFiles;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
@@ -28,6 +31,7 @@ public final class ArtifactReader {
     private final ServedArtifacts artifacts;
     private final ContentReader reader;
     private final IndexCache indexes;
+    private final TreeIndexes trees;
     private final Restorer history;
     private final GuestLinkStore links;
     private final RecentAnswers<GuestLinkRecord, Answer> linkAnswers;
@@ -44,11 +48,13 @@ public final class ArtifactReader {
             ServedArtifacts artifacts,
             ContentReader reader,
             IndexCache indexes,
+            TreeIndexes trees,
             Restorer history,
             GuestLinkStore links) {
         this.artifacts = artifacts;
         this.reader = reader;
         this.indexes = indexes;
+        this.trees = trees;
         this.history = history;
         this.links = links;
         this.linkAnswers = new RecentAnswers<>(link -> answerOf(artifacts.resolve(link)), Answer::isFallback);
@@ -101,17 +107,29 @@ public final class ArtifactReader {
 
     private OpenTree openPinnedIf(BooleanSupplier isPinned, ArtifactVersion version)
             throws AgentException, IOException, InterruptedException {
-        ScopedContent index = new ScopedContent(version.tree().index(), version.scope());
+        ScopedContent index = new ScopedContent(version.tree().content(), version.scope());
         ScopedContent body = bodyOf(version);
         TreeRequest tree = requestFor(version);
         boolean wasHeld = reader.holds(body);
+        if (version.tree().isChange()) {
+            FetchOptions options =
+                    FetchOptions.givingUpAfter(reader.timeouts().firstByte().toSeconds());
+            IndexCache.Lease derived = trees.open(TreeDownload.of(version, options), _ -> {});
+            SupersededFiles kept = new SupersededFiles(history, tree, derived.index(), isPinned, wasHeld);
+            return new OpenTree(
+                    version,
+                    derived.index(),
+                    derived,
+                    () -> {},
+                    new TreeBody(body, reader, kept, trees.chains().readFiles(tree, derived.index(), options)));
+        }
         IndexCache.Lease lease = indexes.open(tree, body.id(), file -> {
             if (!isPinned.getAsBoolean() || !history.restoreIndex(tree, file)) load(index, file);
         });
         SupersededFiles superseded = new SupersededFiles(history, tree, lease.index(), isPinned, wasHeld);
         // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
         return new OpenTree(
-                version, lease.index(), lease, reader.retain(index), new TreeBody(body, reader, superseded));
+                version, lease.index(), lease, reader.retain(index), new TreeBody(body, reader, superseded, null));
     }
 
     /** See {@link SupersededFiles#findObstacleToPinning}. */

@@ -119,7 +119,12 @@ final class HistoryFolder {
         return undo(fileOf(previous.toString()), index)
                 .map(undo -> new VersionStep(version, holding, clockMillis, 0, previous, undo))
                 .orElseGet(() -> new VersionStep(
-                        version, holding, clockMillis, previous.index().sizeBytes(), null, Map.of()));
+                        version,
+                        holding,
+                        clockMillis,
+                        fileOf(previous.toString()).toFile().length(),
+                        null,
+                        Map.of()));
     }
 
     private static Optional<Map<String, String>> undo(Path formerIndex, Path nextIndex) {

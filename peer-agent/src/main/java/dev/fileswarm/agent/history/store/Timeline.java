@@ -3,6 +3,7 @@ package dev.fileswarm.agent.history.store;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.ExcerptWriter;
+import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -139,7 +140,10 @@ public final class Timeline implements Closeable {
                 }
                 out.finish(step(position).version().body().root());
             }
-            return !root.isEmpty() || TreeIndex.idOf(target).equals(tree);
+            if (!root.isEmpty()) return true;
+            if (!tree.isChange()) return TreeIndex.idOf(target).equals(tree);
+            IndexSeal.seal(tree, target);
+            return isUnbroken;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.session;
 
 import dev.fileswarm.agent.peer.wire.AcceptCompression;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
@@ -14,6 +15,7 @@ import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
+import dev.fileswarm.agent.peer.wire.Within;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -57,6 +59,12 @@ public sealed interface Action {
      * @param route where the answer goes
      */
     record ServeBlocks(Request request, Route route) implements Action {}
+
+    /** Send files by their ids, then call {@link Session#answered}. */
+    record ServeFiles(FilesRequest request) implements Action {}
+
+    /** Take the other side's requests about a content as being about a file of an artifact. */
+    record TakeWithin(Within named) implements Action {}
 
     /** Tell whoever talks privately with the other side. */
     record TellPrivate(PrivateText said) implements Action {}

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.peer.session;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Hashes;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Request;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /**
  * What this side asked for and has not got yet.
@@ -43,20 +45,35 @@ final class OwnRequests {
         ContentId content();
     }
 
+    /** A request whose answer comes as blocks. */
     private static final class OpenBlocks implements Open {
-        private final Request request;
+        private final ContentId content;
         private final Route route;
+        private final int endBlock;
+
+        /** Null for files, whose answer may end before {@link #endBlock}. */
+        private final Request request;
+
         private int nextBlock;
 
         OpenBlocks(Request request, Route route) {
-            this.request = request;
+            this.content = request.content();
             this.route = route;
+            this.endBlock = request.run().endBlock();
+            this.request = request;
             this.nextBlock = request.run().firstBlock();
+        }
+
+        OpenBlocks(FilesRequest files) {
+            this.content = files.artifact();
+            this.route = files.route();
+            this.endBlock = files.maxBlocks();
+            this.request = null;
         }
 
         @Override
         public ContentId content() {
-            return request.content();
+            return content;
         }
     }
 
@@ -73,6 +90,12 @@ final class OwnRequests {
         return request;
     }
 
+    FilesRequest askFiles(ContentId artifact, FilesRequest.Kind kind, List<ContentId> files, Route route) {
+        FilesRequest request = new FilesRequest(nextNumber(), route, artifact, kind, files);
+        open.put(request.request(), new OpenBlocks(request));
+        return request;
+    }
+
     HashesRequest askHashes(ContentId content, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
         HashesRequest request = new HashesRequest(nextNumber(), content, level, chunk, first, count);
         open.put(request.request(), new OpenHashes(request));
@@ -86,7 +109,7 @@ final class OwnRequests {
                 return false;
             }
             case OpenBlocks blocks -> {
-                lateBlocksAllowed += blocks.request.run().endBlock() - blocks.nextBlock;
+                lateBlocksAllowed += blocks.endBlock - blocks.nextBlock;
                 cancelled.put(number, blocks);
                 if (cancelled.size() > MAX_CANCELLED) cancelled.pollFirstEntry();
             }
@@ -117,9 +140,19 @@ final class OwnRequests {
     List<Request> on(Route route) {
         List<Request> requests = new ArrayList<>();
         for (Open request : open.values()) {
-            if (request instanceof OpenBlocks blocks && blocks.route.equals(route)) requests.add(blocks.request);
+            if (request instanceof OpenBlocks blocks && blocks.request != null && blocks.route.equals(route))
+                requests.add(blocks.request);
         }
         return requests;
+    }
+
+    /** The numbers of all open requests that are to be answered on a route, with their contents. */
+    Map<Integer, ContentId> numbersOn(Route route) {
+        Map<Integer, ContentId> numbers = new TreeMap<>();
+        open.forEach((number, request) -> {
+            if (request instanceof OpenBlocks blocks && blocks.route.equals(route)) numbers.put(number, blocks.content);
+        });
+        return numbers;
     }
 
     /** The blocks that are still due, for each route that has any. */
@@ -127,7 +160,7 @@ final class OwnRequests {
         Map<Route, Integer> due = new HashMap<>();
         for (Open request : open.values()) {
             if (request instanceof OpenBlocks blocks)
-                due.merge(blocks.route, blocks.request.run().endBlock() - blocks.nextBlock, Integer::sum);
+                due.merge(blocks.route, blocks.endBlock - blocks.nextBlock, Integer::sum);
         }
         return due;
     }
@@ -171,17 +204,20 @@ final class OwnRequests {
         if (blocks.firstBlock() != asked.nextBlock) {
             throw unexpected("BLOCKS: first block", asked.nextBlock, blocks.firstBlock());
         }
-        BlockRun run = new BlockRun(request.run().chunk(), blocks.firstBlock(), blocks.blockCount());
-        int left = request.run().endBlock() - asked.nextBlock;
+        ChunkIndex chunk = request == null ? new ChunkIndex(0) : request.run().chunk();
+        BlockRun run = new BlockRun(chunk, blocks.firstBlock(), blocks.blockCount());
+        int left = asked.endBlock - asked.nextBlock;
         if (run.blockCount() > left) throw unexpected("BLOCKS: blocks", "at most " + left, run.blockCount());
-        long length = request.content().layout().lengthOf(run);
+        long length = request == null
+                ? blocks.data().remaining()
+                : request.content().layout().lengthOf(run);
         if (blocks.data().remaining() != length) {
             throw unexpected("BLOCKS: data", length + " bytes", blocks.data().remaining() + " bytes");
         }
         asked.nextBlock = run.endBlock();
-        boolean isLast = run.endBlock() == request.run().endBlock();
+        boolean isLast = run.endBlock() == asked.endBlock || (request == null && length % ChunkLayout.BLOCK_BYTES != 0);
         if (isLast) forget(blocks.request());
-        return new Action.GiveBlocks(request.content(), blocks.request(), run, blocks.data(), isLast);
+        return new Action.GiveBlocks(asked.content, blocks.request(), run, blocks.data(), isLast);
     }
 
     /**

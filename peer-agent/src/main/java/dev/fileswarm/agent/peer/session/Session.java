@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.CompressedBlocks;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Goodbye;
@@ -30,6 +31,7 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.agent.peer.wire.Within;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
@@ -208,6 +210,12 @@ public final class Session {
                 : Optional.empty();
     }
 
+    /** Asks for files of an artifact that is followed, and returns what to send. */
+    public Optional<FilesRequest> requestFiles(
+            ContentId artifact, FilesRequest.Kind kind, List<ContentId> files, Route route) {
+        return mayAsk(artifact) ? Optional.of(ownRequests.askFiles(artifact, kind, files, route)) : Optional.empty();
+    }
+
     /** Withdraws a request. */
     public List<Action> cancel(int request) {
         boolean wasOpen = ownRequests.cancel(request);
@@ -227,12 +235,12 @@ public final class Session {
     /** The lane is over: what was asked for on it has to be asked for again. */
     public List<Action> laneLost(Route lane) {
         List<Action> actions = new ArrayList<>();
-        for (Request request : ownRequests.on(lane)) {
-            ownRequests.cancel(request.request());
-            if (state != State.OPEN) continue;
-            actions.add(new Action.Send(new Cancel(request.request())));
-            actions.add(new Action.TellBusy(request.content(), request.request(), 0));
-        }
+        ownRequests.numbersOn(lane).forEach((request, content) -> {
+            ownRequests.cancel(request);
+            if (state != State.OPEN) return;
+            actions.add(new Action.Send(new Cancel(request)));
+            actions.add(new Action.TellBusy(content, request, 0));
+        });
         return actions;
     }
 
@@ -314,6 +322,8 @@ public final class Session {
             case HashesRequest request -> List.of(theirRequests.take(request));
             case Request request -> List.of(theirRequests.take(request, Route.LINK));
             case LaneRequest(Route lane, Request request) -> List.of(theirRequests.take(request, lane));
+            case FilesRequest request -> List.of(theirRequests.take(request));
+            case Within named -> List.of(new Action.TakeWithin(named));
             case LaneControl control -> List.of(new Action.ControlLane(control));
             case LaneOffer offer -> List.of(new Action.TakeLaneOffer(offer));
             case LaneEnd end -> List.of(new Action.EndLane(end.number()));

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.session;
 
 import dev.fileswarm.agent.peer.wire.Busy;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
@@ -28,6 +29,10 @@ final class TheirRequests {
         if (!request.isInsideContent())
             return refuse(request.request(), "the requested hashes are outside the content");
         return begin("HASHES_REQUEST", request.request()) ? new Action.ServeHashes(request) : busy(request.request());
+    }
+
+    Action take(FilesRequest request) throws WireException {
+        return begin("FILES_REQUEST", request.request()) ? new Action.ServeFiles(request) : busy(request.request());
     }
 
     /** Ends a request. @return whether it was open */

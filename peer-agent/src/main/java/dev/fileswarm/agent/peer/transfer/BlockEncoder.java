@@ -30,9 +30,11 @@ final class BlockEncoder {
     }
 
     /** Encodes blocks for a peer that reads in this scope. A base outside the scope counts as not held. */
-    Encoded encode(ServeJob.OfBlocks job, Blocks blocks, Scope scope) throws InterruptedException {
+    Encoded encode(ServeJob job, Blocks blocks, Scope scope) throws InterruptedException {
         Encoded raw = new Encoded(blocks, blocks.data().remaining());
-        Optional<ContentSource> base = job.asked().base().flatMap(named -> uploads.source(named.content(), scope));
+        Optional<ContentSource> base = job instanceof ServeJob.OfBlocks ofContent
+                ? ofContent.asked().base().flatMap(named -> uploads.source(named.content(), scope))
+                : Optional.empty();
         if (!compression.shouldEncode(blocks, base.isPresent())) return raw;
         return delta(job, blocks, base)
                 .map(frame -> new Encoded(frame, frame.data().remaining()))
@@ -43,11 +45,13 @@ final class BlockEncoder {
     }
 
     /** Takes a read permit, which bounds the memory and the processors that all links together use for deltas. */
-    private Optional<DeltaBlocks> delta(ServeJob.OfBlocks job, Blocks blocks, Optional<ContentSource> base)
+    private Optional<DeltaBlocks> delta(ServeJob job, Blocks blocks, Optional<ContentSource> base)
             throws InterruptedException {
-        if (base.isEmpty() || !uploads.gate().beginRead(job)) return Optional.empty();
+        if (base.isEmpty()
+                || !(job instanceof ServeJob.OfBlocks ofContent)
+                || !uploads.gate().beginRead(job)) return Optional.empty();
         try {
-            Optional<DeltaBlocks> delta = compression.timed(() -> encodeAgainst(base.get(), job.asked(), blocks));
+            Optional<DeltaBlocks> delta = compression.timed(() -> encodeAgainst(base.get(), ofContent.asked(), blocks));
             compression.countDelta(delta);
             return delta;
         } finally {

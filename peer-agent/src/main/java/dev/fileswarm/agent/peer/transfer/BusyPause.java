@@ -37,7 +37,7 @@ final class BusyPause {
 
     /** Hashes are told a few at a time, and soon: only blocks are waited for longer where many want them. */
     int millis(ServeJob refused) {
-        return refused instanceof ServeJob.OfBlocks ? millis() : (int) leastMillis;
+        return refused instanceof ServeJob.OfHashes ? (int) leastMillis : millis();
     }
 
     /** Somebody got a slot. */

@@ -5,16 +5,17 @@ import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneFigures;
 import dev.fileswarm.agent.peer.transport.Lanes;
 import dev.fileswarm.agent.peer.transport.Link;
+import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.LaneEnd;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
-import dev.fileswarm.agent.peer.wire.LaneRequest;
-import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
-import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ final class ConnectionLane {
     private LaneOffer ours; // of the lane, or of the keys, that is being agreed on
     private int number; // of the last that was agreed on
     private RunningLane<Lane> running; // from PROVING on
-    private final ArrayDeque<Request> waiting = new ArrayDeque<>();
+    private final Map<Integer, Frame> waiting = new LinkedHashMap<>(); // by the numbers of the requests
     private long notBeforeNanos;
     private boolean hasFailed;
     private boolean isClosed;
@@ -117,13 +118,13 @@ final class ConnectionLane {
     }
 
     /** Sends a request for an answer on the lane, now or when something comes on it. */
-    void request(Request request) {
-        if (state == State.HEARD || state == State.OPEN) connection.send(new LaneRequest(request));
-        else waiting.add(request);
+    void request(int number, Frame request) {
+        if (state == State.HEARD || state == State.OPEN) connection.send(request);
+        else waiting.put(number, request);
     }
 
     void cancelled(int request) {
-        waiting.removeIf(waits -> waits.request() == request);
+        waiting.remove(request);
     }
 
     /** Has a request of the other side answered on the lane. @return false if that cannot be, and it should ask again */
@@ -230,9 +231,9 @@ final class ConnectionLane {
             try {
                 if (running != of || running == null) return;
                 state = State.HEARD;
-                for (Request request = waiting.poll(); request != null; request = waiting.poll()) {
-                    connection.send(new LaneRequest(request));
-                }
+                List<Frame> requests = List.copyOf(waiting.values());
+                waiting.clear();
+                requests.forEach(connection::send);
             } finally {
                 lock.unlock();
             }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.peer.session.Action;
 import dev.fileswarm.agent.peer.wire.Route;
+import dev.fileswarm.agent.peer.wire.Within;
 import java.util.List;
 
 /** Hands over what a session learned to whoever waits for it. Called by readers, without the connection's lock. */
@@ -31,6 +32,7 @@ final class Deliveries {
                 case Action.TellSuggested told -> followers.tellSuggested(told.content(), told.chunks());
                 case Action.AnnounceHeld told -> owner.followed(connection, told.content());
                 case Action.TakeGrant taken -> connection.takeGrant(taken.presented());
+                case Action.TakeWithin(Within named) -> connection.takeWithin(named);
                 case Action.ServeBlocks asked -> owner.asked(connection, asked.request());
                 case Action.GiveBlocks got -> {
                     connection.came(got.content(), got.request(), got.data().remaining(), route);
@@ -57,6 +59,7 @@ final class Deliveries {
                             follower -> follower.refused(told.request(), told.reason(), told.why()));
                 case Action.Send _,
                         Action.ServeHashes _,
+                        Action.ServeFiles _,
                         Action.StopServing _,
                         Action.TakeLaneOffer _,
                         Action.EndLane _,

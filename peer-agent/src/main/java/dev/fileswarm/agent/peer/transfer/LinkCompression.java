@@ -56,20 +56,20 @@ final class LinkCompression {
         this.deltaTuner = new CompressionTuner(clock.nanos());
     }
 
-    /** The frame to send before requesting blocks of this content, at most once. May block while the library loads. */
-    Optional<Frame> announcementFor(ContentId content) {
-        return isWorthDecoding(content) ? announce(AcceptCompression.ZSTD) : Optional.empty();
+    /** The frame to send before requesting this much, at most once. May block while the library loads. */
+    Optional<Frame> announcementFor(long sizeBytes) {
+        return isWorthDecoding(sizeBytes) ? announce(AcceptCompression.ZSTD) : Optional.empty();
     }
 
     /** The same before following a content that has a base. The peer's answer then precedes its chunk map. */
     Optional<Frame> deltaAnnouncementFor(ContentId content) {
-        return isWorthDecoding(content)
+        return isWorthDecoding(content.sizeBytes())
                 ? announce(AcceptCompression.ZSTD | AcceptCompression.DELTAS | AcceptCompression.DIFFERENCES)
                 : Optional.empty();
     }
 
-    private boolean isWorthDecoding(ContentId content) {
-        return mode != Compression.OFF && content.sizeBytes() >= MIN_CONTENT_BYTES && ZstdLibrary.isAvailable();
+    private boolean isWorthDecoding(long sizeBytes) {
+        return mode != Compression.OFF && sizeBytes >= MIN_CONTENT_BYTES && ZstdLibrary.isAvailable();
     }
 
     private Optional<Frame> announce(int codecs) {
@@ -86,7 +86,7 @@ final class LinkCompression {
     }
 
     boolean mayRequestDeltas(ContentId content) {
-        return has(codecsThere, AcceptCompression.DELTAS) && isWorthDecoding(content);
+        return has(codecsThere, AcceptCompression.DELTAS) && isWorthDecoding(content.sizeBytes());
     }
 
     boolean maySendDifferences() {

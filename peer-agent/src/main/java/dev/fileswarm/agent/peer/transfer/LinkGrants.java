@@ -3,11 +3,14 @@ package dev.fileswarm.agent.peer.transfer;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.PresentGrant;
+import dev.fileswarm.agent.peer.wire.Within;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Grant;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,9 @@ final class LinkGrants {
 
     /** Changed only by the link's reader. */
     private final Map<ContentId, Grant> presented = new ConcurrentHashMap<>();
+
+    /** The artifact in which the peer has named a file, oldest first. */
+    private final Map<ContentId, ContentId> artifactsByFile = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** Index, cut list and body share a grant, whose signature is checked once. */
     private volatile Optional<Grant> lastVerified = Optional.empty();
@@ -52,10 +58,22 @@ final class LinkGrants {
         lastVerified = grant;
         boolean hasRoom = presented.size() < Follow.MAX_CONTENTS || presented.containsKey(frame.content());
         if (grant.isPresent() && hasRoom) presented.put(frame.content(), grant.get());
-        else forget(frame.content());
+        else presented.remove(frame.content());
+    }
+
+    void take(Within frame) {
+        artifactsByFile.put(frame.file(), frame.artifact());
+        // A download that ends early may never follow the file that it has named.
+        if (artifactsByFile.size() > Follow.MAX_CONTENTS)
+            artifactsByFile.remove(artifactsByFile.keySet().iterator().next());
+    }
+
+    Access accessTo(ContentId content) {
+        return new Access(scopeOf(content), artifactsByFile.get(content));
     }
 
     void forget(ContentId content) {
+        artifactsByFile.remove(content);
         presented.remove(content);
     }
 

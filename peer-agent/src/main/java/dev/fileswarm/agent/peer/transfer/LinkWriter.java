@@ -8,7 +8,6 @@ import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -26,7 +25,7 @@ final class LinkWriter {
     private final Outbox outbox; // guarded by lock
     private final Uploads uploads;
     private final LinkSlot slot;
-    private final Function<ContentId, Scope> peerScopes;
+    private final Function<ContentId, Access> peerAccess;
     private final BlockEncoder encoder;
     private final Consumer<ServeJob> onServed; // called with the lock held
     private final Clock clock;
@@ -46,7 +45,7 @@ final class LinkWriter {
             Outbox outbox,
             Uploads uploads,
             LinkSlot slot,
-            Function<ContentId, Scope> peerScopes,
+            Function<ContentId, Access> peerAccess,
             LinkCompression compression,
             Consumer<ServeJob> onServed,
             Clock clock) {
@@ -56,7 +55,7 @@ final class LinkWriter {
         this.outbox = outbox;
         this.uploads = uploads;
         this.slot = slot;
-        this.peerScopes = peerScopes;
+        this.peerAccess = peerAccess;
         this.encoder = new BlockEncoder(uploads, compression);
         this.onServed = onServed;
         this.clock = clock;
@@ -120,7 +119,7 @@ final class LinkWriter {
             case Outbox.Work.Frames(var frames) -> {
                 for (Frame frame : frames) link.send(frame);
             }
-            case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content, peerScopes.apply(content)));
+            case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content, peerAccess.apply(content)));
             case Outbox.Work.Serve(ServeJob job) -> serve(peer.get(), job);
             case Outbox.Work.Finish _ -> link.finish();
         }
@@ -128,7 +127,7 @@ final class LinkWriter {
 
     private void serve(PeerName peer, ServeJob job) throws IOException, InterruptedException {
         Uploads.Answer answer =
-                uploads.answer(peer, peerScopes.apply(job.content()), job, uploadBuffer, link.frameBytes());
+                uploads.answer(peer, peerAccess.apply(job.content()), job, uploadBuffer, link.frameBytes());
         lock.lock();
         try {
             if (!outbox.isWanted(job)) return; // withdrawn while it was read
@@ -139,15 +138,15 @@ final class LinkWriter {
         } finally {
             lock.unlock();
         }
-        if (job instanceof ServeJob.OfBlocks asked && answer.frame() instanceof Blocks blocks)
-            send(peer, asked, blocks);
+        if (answer.frame() instanceof Blocks blocks) send(peer, job, blocks);
         else link.send(answer.frame());
     }
 
-    private void send(PeerName peer, ServeJob.OfBlocks job, Blocks blocks) throws IOException, InterruptedException {
+    private void send(PeerName peer, ServeJob job, Blocks blocks) throws IOException, InterruptedException {
         int bytes = blocks.data().remaining();
         uploads.sending(peer, job.content(), bytes, link instanceof Lane lane ? lane : null);
-        BlockEncoder.Encoded encoded = encoder.encode(job, blocks, peerScopes.apply(job.content()));
+        BlockEncoder.Encoded encoded =
+                encoder.encode(job, blocks, peerAccess.apply(job.content()).scope());
         link.send(encoded.frame());
         uploads.gate().sent(encoded.dataBytes());
         LinkCompression.countSent(encoded.dataBytes());

@@ -32,6 +32,10 @@ final class Outbox {
     private final News news = new News();
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
     private final ArrayDeque<ServeJob> jobs = new ArrayDeque<>();
+
+    /** Short answers about files, which would otherwise wait behind all blocks that a download has asked for. */
+    private final ArrayDeque<ServeJob> urgentJobs = new ArrayDeque<>();
+
     private boolean isClosing;
     private int mirrorAnswers;
 
@@ -44,7 +48,7 @@ final class Outbox {
     }
 
     void addJob(ServeJob job) {
-        if (!isClosing) jobs.add(job);
+        if (!isClosing) (job instanceof ServeJob.OfFiles files && files.asked().isShort() ? urgentJobs : jobs).add(job);
     }
 
     News news() {
@@ -57,26 +61,32 @@ final class Outbox {
         Frame last = frames.peekLast();
         frames.clear();
         jobs.clear();
+        urgentJobs.clear();
         if (last instanceof Goodbye) frames.add(last);
     }
 
     /** The job with this number is not wanted any more. */
     void dropJob(int request) {
         jobs.removeIf(job -> job.request() == request);
+        urgentJobs.removeIf(job -> job.request() == request);
     }
 
     /** Whether the job is the next one still; false once it was dropped. */
     boolean isWanted(ServeJob job) {
-        return jobs.peek() == job;
+        return jobs.peek() == job || urgentJobs.peek() == job;
     }
 
     /** The job has its whole answer. */
     void finished(ServeJob job) {
-        jobs.remove(job);
+        if (!urgentJobs.remove(job)) jobs.remove(job);
     }
 
     boolean hasWork(long nowNanos) {
-        return isClosing || !frames.isEmpty() || news.nanosToDue(nowNanos) == 0 || !jobs.isEmpty();
+        return isClosing
+                || !frames.isEmpty()
+                || news.nanosToDue(nowNanos) == 0
+                || !jobs.isEmpty()
+                || !urgentJobs.isEmpty();
     }
 
     /** What to do next; null if there is nothing. A job stays in place until it is {@link #finished}. */
@@ -88,6 +98,7 @@ final class Outbox {
             return new Work.Frames(all);
         }
         if (!isClosing && news.nanosToDue(nowNanos) == 0) return news.take(nowNanos);
+        if (!urgentJobs.isEmpty()) return new Work.Serve(urgentJobs.peek());
         if (!jobs.isEmpty()) return new Work.Serve(jobs.peek());
         return isClosing ? new Work.Finish() : null;
     }

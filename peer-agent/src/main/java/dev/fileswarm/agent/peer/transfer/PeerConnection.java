@@ -12,6 +12,7 @@ import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.AcceptCompression;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
@@ -26,6 +27,7 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.agent.peer.wire.Within;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -132,7 +134,7 @@ final class PeerConnection implements Leading.Led {
     }
 
     private LinkWriter writerFor(FrameChannel channel, Outbox work) {
-        return new LinkWriter(channel, lock, work, uploads, slot, grants::scopeOf, compression, this::served, clock);
+        return new LinkWriter(channel, lock, work, uploads, slot, grants::accessTo, compression, this::served, clock);
     }
 
     void start() {
@@ -215,7 +217,7 @@ final class PeerConnection implements Leading.Led {
         Following following = following(follower).orElse(null);
         if (following == null) return 0;
         ContentId content = following.content;
-        Optional<Frame> announcement = compression.announcementFor(content);
+        Optional<Frame> announcement = compression.announcementFor(content.sizeBytes());
         lock.lock();
         try {
             if (followers.of(follower).isEmpty()) return 0;
@@ -228,12 +230,41 @@ final class PeerConnection implements Leading.Led {
             Route route = onLane ? Route.UDP : scheduler.nextRoute();
             Optional<Request> request = session.requestBlocks(content, run, base, route);
             request.ifPresent(asked -> followers.requested(asked.request(), following));
-            if (onLane) request.ifPresent(lane::request);
+            if (onLane) request.ifPresent(asked -> lane.request(asked.request(), new LaneRequest(asked)));
             else request.ifPresent(asked -> send(route.isTcpLane() ? new LaneRequest(route, asked) : asked));
             return request.map(Request::request).orElse(0);
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public int requestFiles(Follower follower, FilesRequest.Kind kind, List<ContentId> files) {
+        Optional<Frame> announcement = kind == FilesRequest.Kind.BYTES
+                ? compression.announcementFor(
+                        files.stream().mapToLong(ContentId::sizeBytes).sum())
+                : Optional.empty();
+        lock.lock();
+        try {
+            announcement.ifPresent(this::send);
+            Following following = followers.of(follower).orElse(null);
+            if (following == null) return 0;
+            boolean onLane = lane.isFor(following.choice);
+            Optional<FilesRequest> request =
+                    session.requestFiles(following.content, kind, files, onLane ? Route.UDP : scheduler.nextRoute());
+            if (request.isEmpty()) return 0;
+            followers.requested(request.get().request(), following);
+            if (onLane) lane.request(request.get().request(), request.get());
+            else send(request.get());
+            return request.get().request();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void nameWithin(ContentId file, ContentId artifact) {
+        run(() -> session.isOpen() ? List.of(new Action.Send(new Within(file, artifact))) : List.of());
     }
 
     private Optional<Following> following(Follower follower) {
@@ -450,6 +481,12 @@ final class PeerConnection implements Leading.Led {
         tellHeld(presented.content());
     }
 
+    /** Called by the reader before it takes the next frame. */
+    void takeWithin(Within named) {
+        grants.take(named);
+        tellHeld(named.file());
+    }
+
     /** Presents this agent's new grant for a scope. */
     void renewGrant(Scope scope) {
         run(() -> {
@@ -538,6 +575,7 @@ final class PeerConnection implements Leading.Led {
             switch (action) {
                 case Action.Send(Frame frame) -> send(frame);
                 case Action.ServeBlocks(Request request, Route route) -> serve(new ServeJob.OfBlocks(request), route);
+                case Action.ServeFiles(FilesRequest request) -> serve(new ServeJob.OfFiles(request), request.route());
                 case Action.ServeHashes(HashesRequest request) -> serve(new ServeJob.OfHashes(request), Route.LINK);
                 case Action.StopServing(int request) -> {
                     outbox.dropJob(request);

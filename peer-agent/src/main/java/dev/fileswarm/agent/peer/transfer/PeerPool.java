@@ -329,7 +329,7 @@ public final class PeerPool implements AutoCloseable {
 
         @Override
         public void followed(PeerConnection connection, ContentId content) {
-            ContentSource source = sources.find(content, connection.scopeOf(content));
+            ContentSource source = uploads.source(content, connection.grants().accessTo(content));
             if (source != null && source.held().isComplete())
                 leading.followed(connection, content, source.seedingOrder());
             listener.followed(connection, content);
@@ -344,7 +344,8 @@ public final class PeerPool implements AutoCloseable {
         public void unfollowed(PeerConnection connection, ContentId content, Follow.Wish why) {
             leading.unfollowed(connection, content);
             ledger.unfollowed(connection.name(), content, why);
-            if (why == Follow.Wish.BAD_DATA) uploads.doubted(connection.name(), content, connection.scopeOf(content));
+            if (why == Follow.Wish.BAD_DATA)
+                uploads.doubted(connection.name(), content, connection.grants().accessTo(content));
             connection.grants().forget(content);
         }
 

@@ -2,12 +2,14 @@ package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
+import java.util.List;
 
 /**
  * An authenticated peer at the other end of an open link. Thread-safe; no method waits for the network.
@@ -58,6 +60,12 @@ public interface RemotePeer {
 
     /** Asks for the leaf hashes of blocks of one chunk, at most 8,192. @return the request's number */
     int requestBlockHashes(Follower follower, ChunkIndex chunk, int first, int count);
+
+    /** Asks for files of the artifact whose id the follower follows. Returns the request's number, or 0 if the link has ended. */
+    int requestFiles(Follower follower, FilesRequest.Kind kind, List<ContentId> files);
+
+    /** Says that a content which is about to be followed is a file of this artifact. */
+    void nameWithin(ContentId file, ContentId artifact);
 
     /** Withdraws a request; blocks that are already under way may still arrive. */
     void cancel(int request);

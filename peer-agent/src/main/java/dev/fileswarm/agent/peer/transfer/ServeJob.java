@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.peer.wire.Blocks;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -54,6 +55,23 @@ sealed interface ServeJob {
         boolean sent(BlockRun run) {
             nextBlock = run.endBlock();
             return nextBlock == asked.run().endBlock();
+        }
+    }
+
+    /** Files by their ids, sent in several frames. The writer's, once it is taken from the outbox. */
+    record OfFiles(FilesRequest asked, FilesAnswer answer) implements ServeJob {
+        OfFiles(FilesRequest asked) {
+            this(asked, new FilesAnswer(asked));
+        }
+
+        @Override
+        public int request() {
+            return asked.request();
+        }
+
+        @Override
+        public ContentId content() {
+            return asked.artifact();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.peer.transfer;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Hashes;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
@@ -63,9 +64,17 @@ final class Uploads {
         return Optional.ofNullable(sources.find(content, scope));
     }
 
+    /** Null if the peer may read nothing of the content. A file by id is whole, and so better than a download of it. */
+    ContentSource source(ContentId content, Access access) {
+        return Optional.ofNullable(access.artifact())
+                .flatMap(artifact -> sources.filesOf(artifact, access.scope()))
+                .<ContentSource>flatMap(files -> files.find(content))
+                .orElseGet(() -> sources.find(content, access.scope()));
+    }
+
     /** All that is held of a content now. */
-    Have held(ContentId content, Scope scope) {
-        ContentSource source = sources.find(content, scope);
+    Have held(ContentId content, Access access) {
+        ContentSource source = source(content, access);
         return new Have(content, source == null ? ChunkSet.none(content.layout().chunkCount()) : source.held());
     }
 
@@ -75,24 +84,29 @@ final class Uploads {
      * @param buffer for the blocks' bytes; used until the frame is sent
      * @param frameBytes the data that the frame had better not have more of
      */
-    Answer answer(PeerName peer, Scope scope, ServeJob job, ByteBuffer buffer, int frameBytes)
+    Answer answer(PeerName peer, Access access, ServeJob job, ByteBuffer buffer, int frameBytes)
             throws InterruptedException {
-        Answer answer = find(peer, scope, job, buffer, frameBytes);
+        Answer answer = find(peer, access, job, buffer, frameBytes);
         if (answer.frame() instanceof Refuse refused) ledger.refused(peer, job.content(), refused.reason());
         return answer;
     }
 
-    private Answer find(PeerName peer, Scope scope, ServeJob job, ByteBuffer buffer, int frameBytes)
+    private Answer find(PeerName peer, Access access, ServeJob job, ByteBuffer buffer, int frameBytes)
             throws InterruptedException {
         if (isBlocked.test(peer)) return refuse(job, RefuseReason.BLOCKED, "blocked here");
-        ContentSource source = sources.find(job.content(), scope);
-        if (source == null) return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
+        FilesById files = job instanceof ServeJob.OfFiles
+                ? sources.filesOf(job.content(), access.scope()).orElse(null)
+                : null;
+        ContentSource source = job instanceof ServeJob.OfFiles ? null : source(job.content(), access);
+        if (source == null && files == null) return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
         if (job instanceof ServeJob.OfBlocks asked && !source.prepare(asked.next(frameBytes)))
             return new Answer(busy(job), true);
         if (!gate.beginRead(job)) return new Answer(busy(job), true);
         try {
             return switch (job) {
                 case ServeJob.OfBlocks blocks -> blocks(blocks, source, buffer, frameBytes);
+                case ServeJob.OfFiles(FilesRequest _, FilesAnswer answer) ->
+                    new Answer(answer.next(files, buffer, frameBytes), answer.hasEnded());
                 case ServeJob.OfHashes hashes -> hashes(hashes, source);
             };
         } catch (FileChangedException e) {
@@ -103,7 +117,7 @@ final class Uploads {
             return new Answer(busy(job), true);
         } catch (IOException | RuntimeException e) {
             // A download that is given up closes its files under its readers.
-            if (sources.find(job.content(), scope) == null)
+            if (files == null && source(job.content(), access) == null)
                 return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
             log.warn("Cannot read {} for {}: {}", job.content().shortForm(), peer, e.toString());
             return refuse(job, RefuseReason.READ_FAILED, "cannot read it");
@@ -122,10 +136,11 @@ final class Uploads {
     }
 
     /** Somebody says that what came from here was bad: whoever holds the content has a look at it. */
-    void doubted(PeerName peer, ContentId content, Scope scope) {
+    void doubted(PeerName peer, ContentId content, Access access) {
         log.info("{} reported corrupt data in {}", peer, content.shortForm());
-        ContentSource source = sources.find(content, scope);
+        ContentSource source = source(content, access);
         if (source != null) source.doubted();
+        sources.filesOf(content, access.scope()).ifPresent(FilesById::doubted);
     }
 
     private Answer blocks(ServeJob.OfBlocks job, ContentSource source, ByteBuffer buffer, int frameBytes)

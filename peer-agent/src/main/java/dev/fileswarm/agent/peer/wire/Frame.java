@@ -26,4 +26,6 @@ public sealed interface Frame
                 AcceptCompression,
                 CompressedBlocks,
                 DeltaBlocks,
-                PresentGrant {}
+                PresentGrant,
+                FilesRequest,
+                Within {}

@@ -46,6 +46,8 @@ public final class FrameCodec {
                                 .map(base -> base.matches().size())
                                 .orElse(0));
             case LaneRequest(Route _, Request request) -> Long.BYTES + roomFor(request);
+            case FilesRequest request ->
+                LENGTH_BYTES + FrameType.filesRequestLength(request.files().size());
             case Hashes hashes -> SMALL_FRAME_BYTES + hashes.hashes().length;
             case HaveMore more -> SMALL_FRAME_BYTES + 4 * more.chunks().size();
             case Suggest suggest -> SMALL_FRAME_BYTES + 4 * suggest.chunks().size();
@@ -58,6 +60,7 @@ public final class FrameCodec {
             case PresentGrant _ -> SMALL_FRAME_BYTES + Grant.MAX_TEXT_BYTES;
             case PrivateText _ -> SMALL_FRAME_BYTES + PrivateText.MAX_TEXT_BYTES;
             case Follow _,
+                    Within _,
                     HashesRequest _,
                     Cancel _,
                     Busy _,

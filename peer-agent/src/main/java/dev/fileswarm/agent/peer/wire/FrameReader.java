@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.wire;
 
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
@@ -72,6 +73,8 @@ final class FrameReader {
                         DeltaBlocks.Method.ofCode(body.u8("method")),
                         body.number(),
                         body.rest());
+            case FILES_REQUEST -> filesRequest();
+            case WITHIN -> new Within(body.content(), body.content());
             case SUGGEST -> suggest();
             case GRANT -> new PresentGrant(body.content(), body.text("grant", Grant.MAX_TEXT_BYTES));
             case ACCEPT_COMPRESSION -> new AcceptCompression(body.u8("codecs"));
@@ -157,6 +160,21 @@ final class FrameReader {
         Check.range("kind", kind, 0, PrivateText.Kind.values().length - 1);
         return new PrivateText(
                 PrivateText.Kind.values()[kind], body.number(), body.text("text", PrivateText.MAX_TEXT_BYTES));
+    }
+
+    private FilesRequest filesRequest() {
+        int request = body.number();
+        Route route = new Route(body.u64("route"));
+        ContentId artifact = body.content();
+        int kind = body.u8("kind");
+        Check.range("kind", kind, 0, FilesRequest.Kind.values().length - 1);
+        int count = body.u16("count");
+        body.require("files", count * FilesRequest.ID_BYTES);
+        List<ContentId> files = new ArrayList<>(count);
+        for (int i = 0; i < count; i++)
+            files.add(
+                    new ContentId(Digest.of(body.bytes("root", Digest.BYTES)), ChunkLayout.standard(body.u64("size"))));
+        return new FilesRequest(request, route, artifact, FilesRequest.Kind.values()[kind], files);
     }
 
     private Route tcpLane() {

@@ -34,7 +34,9 @@ enum FrameType {
     DELTA_BLOCKS(0x86, 1 + 17 + 1, 1 + 17 + Blocks.MAX_DATA_BYTES - 1),
     TCP_LANE(0x8A, 1 + 1 + 8),
     TCP_LANE_REQUEST(0x8B, 1 + 8 + 4 + FrameType.CONTENT + 4 + 4 + 4),
-    DELTA_TCP_LANE_REQUEST(0x8C, 8 + deltaRequestLength(1), 8 + deltaRequestLength(DeltaBase.MAX_MATCHES));
+    DELTA_TCP_LANE_REQUEST(0x8C, 8 + deltaRequestLength(1), 8 + deltaRequestLength(DeltaBase.MAX_MATCHES)),
+    FILES_REQUEST(0x8D, filesRequestLength(1), filesRequestLength(FilesRequest.MAX_FILES)),
+    WITHIN(0x8E, 1 + 2 * FrameType.CONTENT);
 
     /** Bytes of a content id. */
     static final int CONTENT = Digest.BYTES + 8 + 1 + 8;
@@ -64,6 +66,10 @@ enum FrameType {
 
     static int deltaRequestLength(int matches) {
         return 1 + 4 + CONTENT + 12 + CONTENT + 1 + 2 + matches * DeltaBase.Match.BYTES;
+    }
+
+    static int filesRequestLength(int files) {
+        return 1 + 4 + 8 + CONTENT + 1 + 2 + files * FilesRequest.ID_BYTES;
     }
 
     byte code() {

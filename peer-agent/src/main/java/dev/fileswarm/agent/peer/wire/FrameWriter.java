@@ -51,6 +51,11 @@ final class FrameWriter {
                 type(request.base().isPresent() ? FrameType.DELTA_LANE_REQUEST : FrameType.LANE_REQUEST);
                 request(request);
             }
+            case FilesRequest request -> filesRequest(request);
+            case Within(ContentId file, ContentId artifact) -> {
+                type(FrameType.WITHIN).content(file);
+                content(artifact);
+            }
             case LaneOffer offer -> {
                 type(FrameType.LANE_OFFER).out.putInt(offer.number()).putShort((short) offer.port());
                 out.put(offer.random());
@@ -141,6 +146,20 @@ final class FrameWriter {
                 .putInt(request.run().firstBlock())
                 .putInt(request.run().blockCount());
         request.base().ifPresent(this::base);
+    }
+
+    private void filesRequest(FilesRequest request) {
+        type(FrameType.FILES_REQUEST)
+                .out
+                .putInt(request.request())
+                .putLong(request.route().id());
+        content(request.artifact());
+        out.put((byte) request.kind().ordinal())
+                .putShort((short) request.files().size());
+        for (ContentId file : request.files()) {
+            file.root().writeTo(out);
+            out.putLong(file.sizeBytes());
+        }
     }
 
     private void base(DeltaBase base) {

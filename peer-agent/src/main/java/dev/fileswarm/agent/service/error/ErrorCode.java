@@ -186,6 +186,11 @@ public enum ErrorCode {
     ARCHIVE_FAILED(Kind.FAILED, "`--wait`: an archive has failed or gone offline"),
     DUPLICATE_IDENTITY(Kind.FAILED, "`--wait`: a second agent uses the publisher's key"),
     NOT_RELEASED(Kind.FAILED, "`get --released` found no [released version](rollouts.md#released-versions) of the tag"),
+    CHANGE_PRUNED(
+            Kind.NOT_FOUND, "The tracker has pruned a [change](artifacts.md#chains-of-changes) that the version needs"),
+    TAG_HAS_CHAIN(
+            Kind.FAILED,
+            "The tag or the version belongs to a [chain of changes](artifacts.md#chains-of-changes), which does not allow that"),
     NO_PREVIOUS_VERSION(Kind.FAILED, "`rollback` has no [version to go back to](rollouts.md#rolling-back)"),
     GATEWAY_NOT_RUNNING(Kind.FAILED, "`link` needs this home's agent to run the gateway"),
 

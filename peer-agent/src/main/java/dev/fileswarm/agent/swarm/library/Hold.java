@@ -25,6 +25,8 @@ public record Hold(
         TREE,
         /** The index, the cut list or the patch of a tree. */
         METADATA,
+        /** The files of an artifact, which are read by their ids. */
+        FILES,
         /** An unfinished download. */
         DOWNLOAD,
         /** Chunks in the cache of the gateway or of a stream. */
@@ -47,5 +49,9 @@ public record Hold(
 
     public ContentId content() {
         return source.content();
+    }
+
+    boolean isAnnounced() {
+        return !(source instanceof FileHold files) || files.isAnnounced();
     }
 }

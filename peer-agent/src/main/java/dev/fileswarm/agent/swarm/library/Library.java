@@ -93,8 +93,14 @@ public final class Library {
     /** Adds and announces a hold, which closing the result withdraws. */
     public Registration serve(Hold hold) {
         add(hold);
-        announce(hold.content());
+        if (hold.isAnnounced()) announce(hold.content());
         return () -> withdraw(hold);
+    }
+
+    /** The same for several holds. */
+    public Registration serveAll(List<Hold> holds) {
+        List<Registration> served = holds.stream().map(this::serve).toList();
+        return () -> served.forEach(Registration::close);
     }
 
     /** See {@link Announcements#batch}. */
@@ -122,7 +128,7 @@ public final class Library {
     /** Removes a hold, and announces what is left of its content. */
     public void withdraw(Hold hold) {
         remove(hold);
-        announce(hold.content());
+        if (hold.isAnnounced()) announce(hold.content());
     }
 
     /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such holds as one source. */
@@ -132,10 +138,34 @@ public final class Library {
 
     /** Like {@link #find}, without the copies of {@linkplain #withhold withheld} artifacts. */
     public Optional<ContentSource> findForPeer(ContentId content, Scope scope) {
-        return combine(
-                content,
-                hold -> hold.scope().supplies(scope)
-                        && (hold.artifact() == null || !withheld.contains(hold.artifact())));
+        return combine(content, hold -> hold.reason() != Hold.Reason.FILES && isForPeers(hold, scope));
+    }
+
+    private boolean isForPeers(Hold hold, Scope scope) {
+        return hold.scope().supplies(scope) && (hold.artifact() == null || !withheld.contains(hold.artifact()));
+    }
+
+    /** Finds files of an artifact by id, for this machine's own use. */
+    public FileSource filesOf(ArtifactId artifact, Scope scope) {
+        ContentId id = FileHold.idOf(artifact, scope);
+        return file -> fileSources(id, _ -> true).stream()
+                .flatMap(source -> source.find(file).stream())
+                .findFirst();
+    }
+
+    /** The sources of the files that are held under an artifact's id, if a peer in the scope may read them. */
+    List<FileSource> filesForPeer(ContentId artifact, Scope scope) {
+        return fileSources(artifact, hold -> isForPeers(hold, scope));
+    }
+
+    /** The newest come first, and buckets last. */
+    private synchronized List<FileSource> fileSources(ContentId artifact, Predicate<Hold> isIncluded) {
+        List<FileSource> sources = new ArrayList<>();
+        for (Hold hold : byContent.getOrDefault(artifact, Set.of())) {
+            if (hold.source() instanceof FileHold files && isIncluded.test(hold))
+                sources.add(files.source().isRemote() ? sources.size() : 0, files.source());
+        }
+        return sources;
     }
 
     /** Stops or resumes serving all copies of an artifact to other machines, also those of its public versions. */

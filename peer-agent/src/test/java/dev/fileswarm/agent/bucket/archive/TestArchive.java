@@ -63,7 +63,7 @@ final class TestArchive implements AutoCloseable {
         bucket.refresh();
         if (has(version)) return true;
         try (var _ = library.serve(new Hold(version.body(), Hold.Reason.TREE, Scope.PUBLIC))) {
-            bucket.upload(version.signed(), null, version.index(), Optional.empty(), _ -> {});
+            bucket.upload(version.signed(), null, version.index(), Optional.empty(), List.of(), _ -> {});
         }
         return has(version);
     }

@@ -22,7 +22,6 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.signing.PeerKey;
-import dev.fileswarm.protocol.signing.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -57,7 +56,7 @@ class ConnectionLaneTest {
     @Test
     void a_request_waits_until_something_comes_on_the_lane() throws Exception {
         agree();
-        lane.request(REQUEST);
+        lane.request(REQUEST.request(), new LaneRequest(REQUEST));
         assertThat(sent).isEmpty();
 
         listener.heard();
@@ -68,7 +67,7 @@ class ConnectionLaneTest {
     void later_requests_go_out_at_once_before_it_is_known_that_this_sides_datagrams_arrive() throws Exception {
         agree();
         listener.heard();
-        lane.request(REQUEST);
+        lane.request(REQUEST.request(), new LaneRequest(REQUEST));
         assertThat(sent).containsExactly(new LaneRequest(REQUEST));
         assertThat(lane.isOpen()).isFalse();
 
@@ -79,7 +78,7 @@ class ConnectionLaneTest {
     @Test
     void a_request_that_was_cancelled_while_it_waited_is_not_sent() throws Exception {
         agree();
-        lane.request(REQUEST);
+        lane.request(REQUEST.request(), new LaneRequest(REQUEST));
         lane.cancelled(REQUEST.request());
         listener.heard();
         assertThat(sent).isEmpty();
@@ -88,7 +87,7 @@ class ConnectionLaneTest {
     @Test
     void requests_are_lost_where_nothing_comes() throws Exception {
         agree();
-        lane.request(REQUEST);
+        lane.request(REQUEST.request(), new LaneRequest(REQUEST));
         listener.ended("no way through");
         await().until(() -> isLost);
         assertThat(sent).noneMatch(LaneRequest.class::isInstance);
@@ -160,7 +159,7 @@ class ConnectionLaneTest {
                     started,
                     outbox,
                     new LinkWriter(
-                            started, lock, outbox, null, null, _ -> Scope.PUBLIC, null, job -> {}, Clock.system()));
+                            started, lock, outbox, null, null, _ -> Access.PUBLIC, null, job -> {}, Clock.system()));
         }
 
         @Override

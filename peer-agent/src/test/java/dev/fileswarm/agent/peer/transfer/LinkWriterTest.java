@@ -12,7 +12,6 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.signing.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +37,7 @@ class LinkWriterTest {
             outbox,
             uploads,
             new LinkSlot(gate, Clock.system()),
-            _ -> Scope.PUBLIC,
+            _ -> Access.PUBLIC,
             null,
             job -> {},
             Clock.system());

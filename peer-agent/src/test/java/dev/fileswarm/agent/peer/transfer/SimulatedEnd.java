@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.session.SessionTimes;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Hashes;
@@ -393,7 +394,9 @@ public final class SimulatedEnd implements Leading.Led {
                         Action.EndLane _,
                         Action.ControlLane _,
                         Action.TakeCompression _,
-                        Action.TakeGrant _ -> {}
+                        Action.TakeGrant _,
+                        Action.TakeWithin _,
+                        Action.ServeFiles _ -> {}
             }
         }
     }
@@ -457,5 +460,15 @@ public final class SimulatedEnd implements Leading.Led {
     private void tell(ContentId content, Consumer<Follower> what) {
         Follower follower = followed.get(content);
         if (follower != null) what.accept(follower);
+    }
+
+    @Override
+    public int requestFiles(Follower follower, FilesRequest.Kind kind, List<ContentId> files) {
+        throw new UnsupportedOperationException("the simulation has no files by id");
+    }
+
+    @Override
+    public void nameWithin(ContentId file, ContentId artifact) {
+        throw new UnsupportedOperationException("the simulation has no files by id");
     }
 }

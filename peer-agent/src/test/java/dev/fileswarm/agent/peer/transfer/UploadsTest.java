@@ -15,7 +15,6 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -159,7 +158,7 @@ class UploadsTest {
 
         var answer = uploads.answer(
                 new PeerName("alice"),
-                Scope.PUBLIC,
+                Access.PUBLIC,
                 job,
                 ByteBuffer.allocate(Blocks.MAX_DATA_BYTES),
                 Integer.MAX_VALUE);
@@ -314,7 +313,7 @@ class UploadsTest {
             ByteBuffer buffer = ByteBuffer.allocate(Blocks.MAX_DATA_BYTES);
             for (ServeJob job : jobs) {
                 try {
-                    uploads.answer(new PeerName(name), Scope.PUBLIC, job, buffer, Integer.MAX_VALUE);
+                    uploads.answer(new PeerName(name), Access.PUBLIC, job, buffer, Integer.MAX_VALUE);
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }

@@ -195,7 +195,24 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
                     "LANE_REQUEST",
                     new LaneRequest(new Request(9, STANDARD, new BlockRun(new ChunkIndex(2), 0, 16))),
                     "000000421200000009000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f00000000000f42"
-                            + "40000000000000000000000000020000000000000010"));
+                            + "40000000000000000000000000020000000000000010"),
+            vector(
+                    "FILES_REQUEST",
+                    new FilesRequest(
+                            9,
+                            Route.UDP,
+                            new ContentId(ROOT, ChunkLayout.standard(1)),
+                            FilesRequest.Kind.BYTES,
+                            List.of(STANDARD)),
+                    "000000698d000000090000000000000001000102030405060708090a0b0c0d0e0f101112131415161718191a1b"
+                            + "1c1d1e1f0000000000000001000000000000000000010001000102030405060708090a0b0c0d0e0f1011121314"
+                            + "15161718191a1b1c1d1e1f00000000000f4240"),
+            vector(
+                    "WITHIN",
+                    new Within(STANDARD, new ContentId(ROOT, ChunkLayout.standard(1))),
+                    "000000638e000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f00000000000f4240"
+                            + "000000000000000000000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f00000000"
+                            + "00000001000000000000000000"));
 
     private static FrameVector vector(String name, Frame frame, String hex) {
         return new FrameVector(name, frame, HexFormat.of().parseHex(hex));

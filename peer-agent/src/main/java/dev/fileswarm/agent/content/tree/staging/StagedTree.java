@@ -63,6 +63,7 @@ public final class StagedTree implements PartData {
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final StagedBody body;
+    private final StagedById byId;
     private final @Nullable FolderReuse reuse;
 
     /** The parts that came whole from a spare. */
@@ -99,6 +100,7 @@ public final class StagedTree implements PartData {
         this.reuse = reuse;
         this.reused = reused;
         this.body = new StagedBody(staging, target, index, selection.filter(index), untouched, keptData);
+        this.byId = new StagedById(staging, index, written, body);
         this.blockHashes = BlockHashFile.open(staging.metadata().blockHashes());
     }
 
@@ -131,7 +133,11 @@ public final class StagedTree implements PartData {
             Preflight.check(index, written, staging);
             staging.select(index, selection, written, indexFiles);
             Subtrees reused = reuse == null ? Subtrees.NONE : reuse.moveInto(staging.content());
-            staging.prepare(index, reused.excludedFrom(untouched.staged(selection.filter(index), index)), heartbeat);
+            staging.prepare(
+                    index,
+                    reused.excludedFrom(untouched.staged(selection.filter(index), index)),
+                    !selection.id().isChange(),
+                    heartbeat);
             KeptData linked = links == null ? null : links.apply(index, staging, reused);
             untouched.save(staging.untouched());
             KeptData keptData = linked == null ? KeptData.of(index, untouched, staging) : linked;
@@ -159,6 +165,11 @@ public final class StagedTree implements PartData {
 
     public UntouchedFiles untouched() {
         return untouched;
+    }
+
+    /** Takes the files of a version that has no body. */
+    public StagedById byId() {
+        return byId;
     }
 
     /** The block hashes and identities, from {@link #finish} until {@link #close}. It has no index. */
@@ -234,24 +245,13 @@ public final class StagedTree implements PartData {
     }
 
     /**
-     * Proves that the index describes the verified chunks truthfully, then adds the empty files and the links.
+     * Proves that the index describes the verified chunks truthfully.
      *
      * @param chunks the verified chunks; {@link #proveFiles} must have passed the files in all others
-     * @param update how {@link #finish} is to change the target; null if it creates the target
-     * @param mask for new files and folders; null to leave them to this process's umask
      * @throws InvalidIndexException if a file id of the index disagrees with the body
      */
-    public void complete(
-            Manifest manifest,
-            ChunkSet chunks,
-            @Nullable UpdatePlan update,
-            @Nullable Umask mask,
-            ModeLimits modeLimits,
-            HashProgress progress)
+    public void verify(Manifest manifest, ChunkSet chunks, HashProgress progress)
             throws IOException, InterruptedException {
-        plan = update;
-        umask = mask;
-        limits = modeLimits;
         startSync();
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
@@ -260,6 +260,20 @@ public final class StagedTree implements PartData {
             // The index is at fault only if the files still are what arrived.
             throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();
         }
+    }
+
+    /**
+     * Adds the empty files and the links, once the body is {@linkplain #verify verified} or all files have arrived by id.
+     *
+     * @param update how {@link #finish} is to change the target; null if it creates the target
+     * @param mask for new files and folders; null to leave them to this process's umask
+     */
+    public void complete(@Nullable UpdatePlan update, @Nullable Umask mask, ModeLimits modeLimits)
+            throws IOException, InterruptedException {
+        plan = update;
+        umask = mask;
+        limits = modeLimits;
+        if (selection.id().isChange()) startSync();
         if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
         limits.applyToNewParents();
         if (!index.isSingleFile()) limits.apply(new TreeEntry.Folder(""), staging.content());

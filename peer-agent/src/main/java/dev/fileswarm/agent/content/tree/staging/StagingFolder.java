@@ -143,12 +143,12 @@ record StagingFolder(Path path, boolean isResumed) {
     }
 
     /**
-     * Creates the folders among the entries that are to be written. After an earlier run, every file among them gets its final size, so
+     * Creates the folders among the entries that are to be written. After an earlier run, every file of a body gets its final size, so
      * that it can be verified.
      *
      * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
      */
-    void prepare(TreeIndex index, Iterable<TreeEntry> written, Runnable heartbeat) throws IOException {
+    void prepare(TreeIndex index, Iterable<TreeEntry> written, boolean hasBody, Runnable heartbeat) throws IOException {
         int count = 0;
         for (TreeEntry entry : written) {
             if (isResumed && ++count % HEARTBEAT_ENTRIES == 0) heartbeat.run();
@@ -156,7 +156,7 @@ record StagingFolder(Path path, boolean isResumed) {
             if (entry instanceof TreeEntry.Folder) createFolder(staged);
             if (entry instanceof TreeEntry.File file && isResumed) {
                 detach(staged);
-                StagedFiles.resize(staged, file);
+                if (hasBody) StagedFiles.resize(staged, file);
             }
         }
     }

@@ -226,6 +226,7 @@ final class BucketArchiver extends Archiver {
         Path index = downloader.run(listener -> indexes.fetch(version, downloader.options(), listener));
         Optional<MetadataSource> cutList =
                 downloader.run(listener -> indexes.fetchCutList(version, downloader.options(), listener));
+        List<MetadataSource> checkpoint = indexes.chains().requireCheckpoint(version);
         context.downloadSlots().acquire();
         try {
             SignedVersion signed = context.artifacts().lookup().signed(version);
@@ -234,6 +235,7 @@ final class BucketArchiver extends Archiver {
                     context.artifacts().lookup().writersBehind(signed).orElse(null),
                     index,
                     cutList,
+                    checkpoint,
                     doneBytes -> activity.showDownload(uploading(doneBytes, version.size())));
         } finally {
             context.downloadSlots().release();

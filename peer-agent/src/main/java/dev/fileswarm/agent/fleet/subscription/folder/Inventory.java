@@ -189,6 +189,7 @@ public final class Inventory {
                                         files.index(),
                                         cached.index(),
                                         cached.cutList(),
+                                        trees.indexes().chains().checkpointOf(request, /* mayFetch= */ false),
                                         PathFilter.ALL,
                                         null,
                                         Optional::empty),

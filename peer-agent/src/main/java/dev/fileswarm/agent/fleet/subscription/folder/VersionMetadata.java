@@ -5,6 +5,7 @@ import dev.fileswarm.agent.artifact.VersionProof;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.folder.served.MetadataSource;
@@ -91,8 +92,8 @@ public record VersionMetadata(Path path) {
         return path.resolve("record.json");
     }
 
-    boolean hasIndexOf(TreeId tree) throws IOException, InterruptedException {
-        return new MetadataSource(tree.index(), index()).isIntact();
+    boolean hasIndexOf(TreeId tree) throws IOException {
+        return Files.isRegularFile(index()) && IndexSeal.isIndexOf(tree, index());
     }
 
     /** Empty if the record is missing, damaged or forged. */

@@ -47,6 +47,11 @@ public record DownloadSummary(
                 wireBytes + earlier.wireBytes);
     }
 
+    /** For runs that have overlapped. */
+    public DownloadSummary lasting(Duration whole) {
+        return new DownloadSummary(end, receivedBytes, duplicateBytes, whole, peers, carried, wireBytes);
+    }
+
     DownloadSummary over(Carried transports, long savedBytes) {
         return new DownloadSummary(
                 end,

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.cuts.Chunker;
 import dev.fileswarm.agent.content.tree.cuts.CutList;
 import dev.fileswarm.agent.content.tree.cuts.Span;
 import dev.fileswarm.agent.content.tree.cuts.SpanReader;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -56,12 +57,21 @@ final class ChangedFiles {
 
     /** Reads the pieces of some files. An unusable list has none. */
     static ChangedFiles read(Path cutList, TreeIndex index, IntPredicate isChanged) {
+        return read(cutList, index.largeFiles(), isChanged);
+    }
+
+    /** The same for the list of a single file. */
+    static ChangedFiles readOfFile(Path cutList, ContentId file) {
+        return read(cutList, List.of(new TreeEntry.File("", /* isExecutable= */ false, file, 0, 0)), _ -> true);
+    }
+
+    private static ChangedFiles read(Path cutList, Iterable<TreeEntry.File> largeFiles, IntPredicate isChanged) {
         LongStream.Builder starts = LongStream.builder();
         LongStream.Builder ends = LongStream.builder();
         LongStream.Builder fingerprints = LongStream.builder();
         AtomicLong count = new AtomicLong();
         try {
-            CutList.read(cutList, index, (file, offset, length, fingerprint) -> {
+            CutList.read(cutList, largeFiles, (file, offset, length, fingerprint) -> {
                 if (!isChanged.test(file.number()) || count.incrementAndGet() > MAX_PIECES) return;
                 starts.add(file.bodyOffset() + offset);
                 ends.add(file.bodyOffset() + offset + length);

@@ -15,9 +15,11 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,23 @@ public final class LocalFill {
             return pieces;
         };
         new LocalFill(part, whole, null).run(wanted, listener);
+    }
+
+    /** Gives the download of one large file the pieces that its cut list finds in other files. */
+    public static void copyPieces(List<Path> similar, Path cutList, PartFile part)
+            throws IOException, InterruptedException {
+        ContentId id = part.content();
+        ChangedFiles pieces = ChangedFiles.readOfFile(cutList, id);
+        pieces.searchIn(similar, HashProgress.NONE);
+        Function<BlockRun, Pieces> found = run -> {
+            long start = id.layout().offsetOf(run);
+            long end = start + id.layout().lengthOf(run);
+            Pieces known = new Pieces(start, end);
+            pieces.addFound(start, end, known);
+            known.missingUpTo(end);
+            return known;
+        };
+        if (pieces.isAnyFound()) new LocalFill(part, found, null).run(ChunkSet.all(id.chunkCount()), HashProgress.NONE);
     }
 
     /**

@@ -93,13 +93,8 @@ class HardLinkPlanTest {
                 null,
                 () -> {})) {
             staged.verified(new ChunkIndex(0), Files.readAllBytes(metadata.blockHashes()));
-            staged.complete(
-                    manifest,
-                    ChunkSet.all(manifest.content().layout().chunkCount()),
-                    null,
-                    null,
-                    ModeLimits.NONE,
-                    HashProgress.NONE);
+            staged.verify(manifest, ChunkSet.all(manifest.content().layout().chunkCount()), HashProgress.NONE);
+            staged.complete(null, null, ModeLimits.NONE);
             staged.finish(target, /* replace= */ false);
         }
     }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
+import dev.fileswarm.agent.peer.transfer.ContentSources;
 import dev.fileswarm.agent.peer.transfer.Membership;
 import dev.fileswarm.agent.peer.transfer.OwnGrants;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
@@ -32,13 +33,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A peer with real links on loopback, and a credential of a cluster that all of them share. */
-final class LoopbackPeer implements AutoCloseable {
+public final class LoopbackPeer implements AutoCloseable {
     static final String TRACKER_ID = "test-cluster";
     private static final PeerIdentity CLUSTER = PeerIdentity.generate();
 
     final PeerName name;
     final Set<PeerName> blocked = ConcurrentHashMap.newKeySet();
-    final PeerPool pool;
+    public final PeerPool pool;
     volatile Instant credentialEnd = Instant.now().plus(Duration.ofHours(12));
     private final Map<ContentId, ContentSource> sources = new ConcurrentHashMap<>();
     private final PeerIdentity identity;
@@ -47,12 +48,18 @@ final class LoopbackPeer implements AutoCloseable {
     private final Listener listener;
 
     LoopbackPeer(String name, Path folder) throws IOException {
-        this(name, folder, PeerIdentity.generate(), 0);
+        this(name, folder, PeerIdentity.generate(), 0, null);
     }
 
-    final Traffic traffic = new Traffic(Clock.system());
+    /** A peer that serves these sources, and not what is shared with it. */
+    public LoopbackPeer(String name, ContentSources served) throws IOException {
+        this(name, null, PeerIdentity.generate(), 0, served);
+    }
 
-    private LoopbackPeer(String name, Path folder, PeerIdentity identity, int port) throws IOException {
+    public final Traffic traffic = new Traffic(Clock.system());
+
+    private LoopbackPeer(String name, Path folder, PeerIdentity identity, int port, ContentSources served)
+            throws IOException {
         this.name = new PeerName(name);
         this.identity = identity;
         this.timers = Timers.start("test-timers-" + name);
@@ -70,7 +77,7 @@ final class LoopbackPeer implements AutoCloseable {
                 membership,
                 blocked::contains,
                 (_, _) -> false,
-                (content, _) -> sources.get(content),
+                served == null ? (content, _) -> sources.get(content) : served,
                 transport,
                 lanes,
                 PoolListener.NONE,
@@ -82,10 +89,10 @@ final class LoopbackPeer implements AutoCloseable {
 
     /** The same peer again, under the same key and port, after it was closed. */
     LoopbackPeer reborn(Path folder) throws IOException {
-        return new LoopbackPeer(name.value(), folder, identity, listener.port());
+        return new LoopbackPeer(name.value(), folder, identity, listener.port(), null);
     }
 
-    Source source() {
+    public Source source() {
         return new Source(name, identity.key(), List.of(new PeerAddress("127.0.0.1", listener.port(), 0)));
     }
 

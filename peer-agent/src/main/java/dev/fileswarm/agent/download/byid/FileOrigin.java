@@ -1,0 +1,25 @@
+package dev.fileswarm.agent.download.byid;
+
+import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.signing.Scope;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The artifact in which files are looked for.
+ *
+ * @param checkpoint the index of the chain's checkpoint, by which copies of an earlier version with a body are found; null if unknown
+ */
+public record FileOrigin(
+        ArtifactId artifact, Scope scope, @Nullable ContentId checkpoint) {
+    ContentId id() {
+        return FileHold.idOf(artifact, scope);
+    }
+
+    Transfers.Detour detour() {
+        return new Transfers.Detour(id(), checkpoint == null ? List.of(id()) : List.of(id(), checkpoint));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.fileswarm.agent.swarm.library;
+
+import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.protocol.content.ContentId;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Finds files of one artifact by their ids, wherever their bytes lie. Thread-safe. */
+@FunctionalInterface
+public interface FileSource {
+    /** A place that may know the hashes of its file's blocks, which spares reading the file for its manifest. */
+    interface Hashed extends FileBytes {
+        /** Returns the hashes of some whole blocks. They are not verified, and may be zeros. */
+        byte[] blockHashes(long firstBlock, int count) throws IOException;
+    }
+
+    /** Returns a place that has the file now. A read from it fails, rather than return other bytes, once the file has changed. */
+    Optional<FileBytes> find(ContentId file);
+
+    /** Whether the bytes come from a store on the network. */
+    default boolean isRemote() {
+        return false;
+    }
+}
