@@ -20,6 +20,7 @@ public final class TestTags {
                 null,
                 move,
                 List.of(),
+                ArtifactDocument.ChainUse.NONE,
                 null);
         return new CurrentTag(owner, artifact, move, Audience.PUBLIC);
     }
