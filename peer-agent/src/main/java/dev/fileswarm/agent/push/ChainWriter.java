@@ -7,6 +7,7 @@ import dev.fileswarm.agent.artifact.PublishListener;
 import dev.fileswarm.agent.artifact.TagMoves;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -75,7 +76,7 @@ public record ChainWriter(Artifacts artifacts, ChainReader reader) {
     static void requireNoStrategy(PushTarget target) throws AgentException {
         if (target.strategy().equals(Strategy.NONE)) return;
         throw ErrorCode.TAG_HAS_CHAIN.exception(
-                target.reference() + " is the tag of a synced folder, which has no staged rollouts",
+                target.reference() + " follows a chain of changes, which has no staged rollouts",
                 "leave out the options of the rollout, or use another tag");
     }
 
@@ -152,7 +153,7 @@ public record ChainWriter(Artifacts artifacts, ChainReader reader) {
                 TreeIndex wanted = TreeIndex.open(goal.index())) {
             if (wanted.isSingleFile())
                 throw ErrorCode.TAG_HAS_CHAIN.exception(
-                        head.artifact() + " is a synced folder, and cannot become a single file",
+                        head.artifact() + " is a chain of changes to a folder, and cannot become a single file",
                         "push the file under another name");
             List<Edit> additions = new ArrayList<>();
             Deque<Edit> lastRemovals = new ArrayDeque<>();
@@ -180,9 +181,24 @@ public record ChainWriter(Artifacts artifacts, ChainReader reader) {
         }
     }
 
-    /** The version whose entries a rollback brings back. After a rollback, that is the one before the version that it has restored. */
-    public ArtifactVersion rollbackTarget(PushTarget target) throws AgentException, IOException {
-        ArtifactVersion version = artifacts.moves().head(target).version();
+    /**
+     * The version whose entries a rollback brings back.
+     *
+     * @param further whether to go on after a rollback, to the version before the one that it has restored
+     */
+    public ArtifactVersion rollbackTarget(PushTarget target, boolean further) throws AgentException, IOException {
+        return rollbackTarget(target, artifacts.moves().head(target).version(), further);
+    }
+
+    private ArtifactVersion rollbackTarget(PushTarget target, ArtifactVersion head, boolean further)
+            throws AgentException, IOException {
+        long restored = reader.changeOf(head).restores();
+        if (restored != 0 && !further)
+            throw ErrorCode.NO_PREVIOUS_VERSION.exception(
+                    target.reference() + " is already back at the files of v" + restored,
+                    Advice.of("to go back one more version: ")
+                            .command("rollback " + ShellWord.of(target.reference()) + " --further"));
+        ArtifactVersion version = head;
         while (version.tree().isChange()) {
             Change change = reader.changeOf(version);
             long number = change.restores() == 0 ? change.position().parent().number() : change.restores();
@@ -199,9 +215,10 @@ public record ChainWriter(Artifacts artifacts, ChainReader reader) {
     }
 
     /** Publishes a change that brings back the entries of the {@link #rollbackTarget}. It fails if the tag moves meanwhile. */
-    public TagChange rollBack(PushTarget target) throws AgentException, IOException, InterruptedException {
+    public TagChange rollBack(PushTarget target, boolean further)
+            throws AgentException, IOException, InterruptedException {
         ArtifactVersion undone = artifacts.moves().head(target).version();
-        ArtifactVersion restored = rollbackTarget(target);
+        ArtifactVersion restored = rollbackTarget(target, undone, further);
         Map<String, String> attributes = new HashMap<>();
         artifacts.readers().saltForPush(target.reference()).ifPresent(salt -> attributes.put(Scope.ATTRIBUTE, salt));
         // A working copy that has pushed an undone version must not take that for lost, and keep its changes.

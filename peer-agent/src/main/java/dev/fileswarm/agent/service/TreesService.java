@@ -120,6 +120,9 @@ public interface TreesService {
     /** Returns the reference of the version that {@link #rollBack} would choose. */
     Reference rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException;
 
+    /** Whether the request's tag follows a chain of changes. Its rollback then makes a new version. */
+    boolean followsChain(RolloutRequest request) throws AgentException, IOException;
+
     /** Returns the versions whose trees the target's tag has left by a rollback, and has not had since. */
     List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException;
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,16 +55,47 @@ class ChainsTest {
         assertThat(anna.run("push", paper.resolve("draft").toString(), "paper").status())
                 .isNotZero();
 
+        anna.run("rollback", "paper").expect(0);
+        assertThat(anna.run("rollback", "paper").expect(1).err())
+                .contains("already back at the files of v3", "--further");
         for (String expected : List.of("three", "one")) {
-            anna.run("rollback", "paper").expect(0);
             ben.run("get", "anna/paper", "-o", copy.toString()).expect(0);
             assertThat(copy.resolve("draft")).hasContent(expected);
+            anna.run("rollback", "paper", "--further").expect(0);
         }
-        anna.run("rollback", "paper").expect(0);
-        assertThat(anna.run("rollback", "paper").expect(1).err()).contains("has the files of v1");
+        assertThat(anna.run("rollback", "paper", "--further").expect(1).err()).contains("has the files of v1");
         anna.run("get", "anna/paper", "-o", paper.toString()).expect(0);
         assertThat(paper.resolve("draft")).hasContent("one");
         assertThat(paper.resolve("second")).doesNotExist();
+    }
+
+    @Test
+    void a_rollback_to_a_version_that_no_machine_has_had_is_served_and_found() throws Exception {
+        Files.writeString(paper.resolve("draft"), "one");
+        anna.run("push", paper.toString()).expect(0);
+        author.addEmptyFile("paper", "second");
+        Files.writeString(paper.resolve("draft"), "bad");
+        anna.run("push", paper.toString(), "--allow", "stale").expect(0);
+
+        assertThat(anna.run("rollback", "paper").expect(0).err()).contains("v4 has the files of v2");
+
+        Fileswarm ben = cluster.start("ben");
+        assertThat(ben.run("get", "anna/paper/draft", "-o", "-").expect(0).out())
+                .isEqualTo("one");
+        assertThat(anna.run("versions", "paper").expect(0).err()).doesNotContain("v4");
+        await().until(() -> ben.run("search", "second", "--paths").out().contains("anna/paper/second"));
+    }
+
+    @Test
+    void a_rollback_whose_files_no_machine_has_leaves_the_tag() throws Exception {
+        startChain();
+        author.addFile("paper", "lost", "ab".repeat(32) + "-100");
+        Files.writeString(paper.resolve("draft"), "two");
+        anna.run("push", paper.toString(), "--allow", "stale").expect(0);
+
+        assertThat(anna.run("rollback", "paper").expect(5).err()).contains("anna/paper:v3 has no source");
+        assertThat(anna.run("get", "anna/paper/draft", "-o", "-").expect(0).out())
+                .isEqualTo("two");
     }
 
     @Test

@@ -137,7 +137,7 @@ record DownloadServices(
                 new PushRecovery(storage.trees(), network.tracker().artifacts(), recorder);
         LostVersions lostVersions = opened.add(new LostVersions(network.tracker(), artifacts.lookup()));
         GuestLinkSubjects linkSubjects = new GuestLinkSubjects(links, artifacts.lookup(), network.tracker());
-        History history = new History(restorer, linkSubjects);
+        History history = new History(restorer, linkSubjects, indexes.chains());
 
         StreamReaders readers = new StreamReaders(
                 transfers,

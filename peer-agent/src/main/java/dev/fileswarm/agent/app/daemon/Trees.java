@@ -38,6 +38,7 @@ import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.PruneListener;
@@ -211,7 +212,7 @@ record Trees(
         Optional<ChainWriter> chain = publisher.chainOf(targetOf(request));
         return checkingWatches(
                 chain.isPresent()
-                        ? chain.get().rollBack(targetOf(request))
+                        ? rollBackChain(chain.get(), targetOf(request), further)
                         : artifacts.moves().rollBack(request.reference(), request.tag(), request.strategy(), further));
     }
 
@@ -219,7 +220,7 @@ record Trees(
     public Reference rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException {
         Optional<ChainWriter> chain = publisher.chainOf(targetOf(request));
         return chain.isPresent()
-                ? chain.get().rollbackTarget(targetOf(request)).reference()
+                ? chain.get().rollbackTarget(targetOf(request), further).reference()
                 : artifacts.moves().rollbackTarget(request.reference(), request.tag(), request.strategy(), further);
     }
 
@@ -296,6 +297,22 @@ record Trees(
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return estimates.estimate(request, listener);
+    }
+
+    @Override
+    public boolean followsChain(RolloutRequest request) throws AgentException, IOException {
+        return publisher.chainOf(targetOf(request)).isPresent();
+    }
+
+    private TagChange rollBackChain(ChainWriter chain, PushTarget target, boolean further)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion restored = chain.rollbackTarget(target, further);
+        if (!history.isObtainable(restored))
+            throw ErrorCode.NO_SOURCE.exception(
+                    "the tag has not moved, because " + restored.reference()
+                            + " has no source, and this machine cannot rebuild it",
+                    "run this command on a machine that has had that version");
+        return chain.rollBack(target, further);
     }
 
     private static PushTarget targetOf(RolloutRequest request) {

@@ -147,7 +147,12 @@ public final class TreeSeeder {
     }
 
     /** Serves an existing version from a new snapshot, after verifying that against the version's body. */
-    public void addSnapshot(ArtifactVersion version, Path indexFile, SnapshotFiles files, HashProgress progress)
+    public void addSnapshot(
+            ArtifactVersion version,
+            Path indexFile,
+            List<MetadataSource> checkpoint,
+            SnapshotFiles files,
+            HashProgress progress)
             throws AgentException, IOException, InterruptedException {
         ServedCopyFolder folder = trees.createFolder(version.scope().isPrivate());
         try (TreeIndex index =
@@ -155,6 +160,7 @@ public final class TreeSeeder {
             files.write(folder.snapshot());
             hash(version.tree(), index, folder.snapshot(), folder, progress);
             Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
+            if (version.tree().isChange()) folder.addCheckpoint(checkpoint);
             folder.markAccountedFor();
             folder.sync();
             trees.add(ServedCopy.rebuilt(version, folder.snapshot()), folder, null);

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Pin;
 import dev.fileswarm.agent.history.store.Timeline;
+import dev.fileswarm.agent.push.ChainReader;
 import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
@@ -57,13 +58,15 @@ public final class History implements HistoryService {
     private final SharedTrees trees;
     private final Artifacts artifacts;
     private final GuestLinkSubjects links;
+    private final Reviver reviver;
 
-    public History(Restorer restorer, GuestLinkSubjects links) {
+    public History(Restorer restorer, GuestLinkSubjects links, ChainReader chains) {
         this.links = links;
         this.restorer = restorer;
         this.store = restorer.recorder().store();
         this.trees = restorer.recorder().trees();
         this.artifacts = restorer.recorder().artifacts();
+        this.reviver = new Reviver(restorer, trees, artifacts, chains);
     }
 
     /** Call it periodically from a thread that may block. */
@@ -236,7 +239,12 @@ public final class History implements HistoryService {
     @Override
     public Revival revive(Reference reference, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return new Reviver(restorer, trees, artifacts).revive(reference, listener);
+        return reviver.revive(reference, listener);
+    }
+
+    /** Whether an online machine has a version, or this one can rebuild it. */
+    public boolean isObtainable(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
+        return reviver.isObtainable(version);
     }
 
     @Override

@@ -6,10 +6,12 @@ import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.history.Revival;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.protocol.name.Reference;
@@ -71,8 +73,10 @@ public final class RollbackCommand extends Command {
                         .version()
                         .attributes())
                 != SyncMark.NONE;
-        TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
+        boolean isChained = agent.trees().followsChain(request);
+        if (!isChained) TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
         TagChange change = agent.trees().rollBack(request, further);
+        if (isChained) serve(agent, change.version(), target);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
         for (FolderStatus folder : agent.trees().folders()) {
             if (output().isForPerson()
@@ -87,5 +91,13 @@ public final class RollbackCommand extends Command {
         fields.putAll(RolloutWatch.await(invocation(), RolloutId.of(change.version(), tag, change.counter()), goal));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** A chain goes back by a new version, which this machine serves if it has the files. Otherwise the holders of the former one do. */
+    private void serve(AgentService agent, ArtifactVersion made, Reference restored)
+            throws AgentException, IOException, InterruptedException {
+        boolean isRebuilt = agent.history().revive(made.reference(), _ -> {}).outcome() == Revival.Outcome.REBUILT;
+        output().note(made.reference() + " has the files of " + restored.selector()
+                + (isRebuilt ? ", and is served as a snapshot" : ""));
     }
 }
