@@ -8,7 +8,9 @@ import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
@@ -16,6 +18,7 @@ import dev.fileswarm.protocol.signing.Grant;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,6 +106,51 @@ class PrivateFramesTest {
         RecordingFollower follower = follow(secret.content(), SCOPE, TransportChoice.TCP);
         assertThat(askForEverything(follower)).as("a TCP lane").isEqualTo(isReader ? SERVED : UNKNOWN);
         assertThat(link.carried(follower).tcpLanes()).isEqualTo(isReader ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAValidGrantGetsFilesById(Asker kind) throws Exception {
+        become(kind);
+        boolean isReader = kind == Asker.READER || kind == Asker.READER_OF_A_LATER_EPOCH;
+        ContentId artifact = new MemorySource(2, 1).content();
+        MemoryFile file = new MemoryFile();
+        holder.artifacts.put(artifact, file);
+
+        RecordingFollower ofBatch = follow(artifact, SCOPE, TransportChoice.TCP);
+        assertThat(ofBatch.next()).startsWith("holds");
+        int request = link.requestFiles(ofBatch, FilesRequest.Kind.BYTES, List.of(file.content()));
+        assertThat(ofBatch.next())
+                .isEqualTo(isReader ? "blocks " + request : "refused " + request + " UNKNOWN_CONTENT");
+
+        link.nameWithin(file.content(), artifact);
+        assertThat(askForEverything(follow(file.content(), SCOPE, TransportChoice.TCP)))
+                .isEqualTo(isReader ? SERVED : UNKNOWN);
+    }
+
+    /** The only file of an artifact. */
+    private static final class MemoryFile extends MemorySource implements FilesById, FilesById.File {
+        MemoryFile() {
+            super(3, 1 << 20);
+        }
+
+        @Override
+        public Optional<FilesById.File> find(ContentId file) {
+            return file.equals(content()) ? Optional.of(this) : Optional.empty();
+        }
+
+        @Override
+        public void read(ByteBuffer into, long offset) {
+            into.put(bytes, (int) offset, into.remaining());
+        }
+
+        @Override
+        public Path cutList() throws IOException {
+            throw new IOException("it has none");
+        }
+
+        @Override
+        public void doubted() {}
     }
 
     @Test
@@ -215,7 +263,15 @@ class PrivateFramesTest {
                                 .anyMatch(field -> field.getType() == ContentId.class))
                         .map(Class::getSimpleName))
                 .containsExactlyInAnyOrder(
-                        "Follow", "Have", "HaveMore", "Suggest", "HashesRequest", "Request", "PresentGrant");
+                        "Follow",
+                        "Have",
+                        "HaveMore",
+                        "Suggest",
+                        "HashesRequest",
+                        "Request",
+                        "PresentGrant",
+                        "FilesRequest",
+                        "Within");
     }
 
     private static Stream<Class<?>> recordsOf(Class<?> type) {

@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -33,6 +34,7 @@ final class TestPeer implements AutoCloseable {
     final Set<PeerKey> revoked = ConcurrentHashMap.newKeySet();
     final Set<PeerName> blocked = ConcurrentHashMap.newKeySet();
     final Map<ContentId, ContentSource> sources = new ConcurrentHashMap<>();
+    final Map<ContentId, FilesById> artifacts = new ConcurrentHashMap<>();
     final RecordingPoolListener events = new RecordingPoolListener();
 
     volatile Scope scope = Scope.PUBLIC;
@@ -129,8 +131,17 @@ final class TestPeer implements AutoCloseable {
                 membership,
                 blocked::contains,
                 (_, key) -> revoked.contains(key),
-                (content, reader) ->
-                        otherScopes.getOrDefault(content, scope).supplies(reader) ? sources.get(content) : null,
+                new ContentSources() {
+                    @Override
+                    public ContentSource find(ContentId content, Scope reader) {
+                        return otherScopes.getOrDefault(content, scope).supplies(reader) ? sources.get(content) : null;
+                    }
+
+                    @Override
+                    public Optional<FilesById> filesOf(ContentId artifact, Scope reader) {
+                        return Optional.ofNullable(artifacts.get(artifact)).filter(_ -> scope.supplies(reader));
+                    }
+                },
                 transport,
                 network.apply(lanes),
                 events,
