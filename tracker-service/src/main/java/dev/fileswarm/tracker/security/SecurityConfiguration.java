@@ -113,6 +113,8 @@ class SecurityConfiguration {
                 .authorizeHttpRequests(requests -> {
                     requests.requestMatchers(NEVER_A_TOKEN).permitAll();
                     requests.requestMatchers(REGISTERS).permitAll();
+                    // A change has the paths of files, as a listing does.
+                    requests.requestMatchers(API + "/artifacts/*/*/changes").authenticated();
                     if (access.open()) {
                         requests.requestMatchers(HttpMethod.GET, OPEN_READS).permitAll();
                         requests.requestMatchers(HttpMethod.HEAD, OPEN_READS).permitAll();

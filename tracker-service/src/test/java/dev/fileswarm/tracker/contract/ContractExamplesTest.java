@@ -58,7 +58,7 @@ class ContractExamplesTest {
             new Step("listArtifacts", "stranger", 200),
             new Step("getArtifact", "stranger", 200),
             new Step("listVersions", "stranger", 200),
-            new Step("listChanges", "stranger", 200),
+            new Step("listChanges", "ann", 200),
             new Step("getVersion", "stranger", 200),
             new Step("listMissingListings", "ann", 200),
             new Step("putListing", "ann", 404),
