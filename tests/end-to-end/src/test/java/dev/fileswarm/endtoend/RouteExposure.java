@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 enum RouteExposure {
     /** Its path names an artifact. A reader gets an answer of its own, and any other caller that for a missing artifact. */
     READS_ONE(
-            "getArtifact getArtifactSequence listVersions getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives listFolder"),
+            "getArtifact getArtifactSequence listVersions listChanges getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives listFolder"),
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
