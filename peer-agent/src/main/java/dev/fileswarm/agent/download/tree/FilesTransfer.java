@@ -151,9 +151,12 @@ final class FilesTransfer {
 
     private void fetchLarge(Queue<TreeEntry.File> files, Function<TreeEntry.File, List<Path>> similar)
             throws AgentException, IOException, InterruptedException {
-        while (files.poll() instanceof TreeEntry.File file)
+        while (true) {
+            TreeEntry.File file = files.poll();
+            if (file == null) return;
             fetch.fetchLarge(
                     file.content(), staged.downloadPathOf(file), similar.apply(file), path -> staged.take(file, path));
+        }
     }
 
     private void report(String state, AgentListener listener) throws IOException {

@@ -142,7 +142,7 @@ public final class FileHashes implements AutoCloseable {
         }
         try {
             Files.deleteIfExists(manifestFile(id));
-            manifest(id, bytes::read);
+            manifest(id, bytes);
         } catch (IOException e) {
             log.debug("{} is in doubt: {}", id.shortForm(), e.toString());
         }
