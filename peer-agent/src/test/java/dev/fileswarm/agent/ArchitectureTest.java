@@ -51,6 +51,7 @@ class ArchitectureTest {
             "history",
             "download",
             "bucket",
+            "sync",
             "watch",
             "fleet",
             "gateway",
@@ -60,7 +61,7 @@ class ArchitectureTest {
 
     /** The layers from {@code connectivity} to {@code watch}, which implement {@code service}. */
     private static final String FEATURES =
-            "connectivity people offer artifact folder push history download bucket watch";
+            "connectivity people offer artifact folder push history download bucket sync watch";
 
     /** The same order within {@code cli}, whose root package comes last. */
     private static final List<String> CLI_LAYERS =
@@ -258,6 +259,8 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         ROOT + ".peer.session..",
                         ROOT + ".peer.selection..",
+                        ROOT + ".sync.table..",
+                        ROOT + ".sync.plan..",
                         ROOT + ".fleet.subscription.state..",
                         ROOT + ".fleet.serving.state..",
                         ROOT + ".fleet.attach.state..",

@@ -28,7 +28,8 @@ public final class ChangeFormat {
     /** No header is longer. */
     private static final int MAX_HEADER_BYTES = 512;
 
-    static final int MAX_EDIT_BYTES = MAX_BYTES - MAX_HEADER_BYTES;
+    /** Of all edits together. */
+    public static final int MAX_EDIT_BYTES = MAX_BYTES - MAX_HEADER_BYTES;
 
     private static final byte[] MAGIC = "FSCHANGE\1".getBytes(StandardCharsets.US_ASCII);
     private static final int ID_BYTES = Long.BYTES + Digest.BYTES;
@@ -64,7 +65,8 @@ public final class ChangeFormat {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    static int sizeOf(Edit edit) {
+    /** The bytes that an edit takes in a change. */
+    public static int sizeOf(Edit edit) {
         return sizeOf(edit.path())
                 + sizeOf(edit.former())
                 + sizeOf(edit.next())

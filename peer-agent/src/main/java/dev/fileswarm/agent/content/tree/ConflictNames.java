@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,6 +50,10 @@ public final class ConflictNames {
         return name.contains(SHARED_MARK) && SHARED_NAME.matcher(name).matches();
     }
 
+    public static boolean isOfEitherKind(String name) {
+        return isOne(name) || isShared(name);
+    }
+
     public static boolean isOne(String name) {
         return name.contains(MARK) && NAME.matcher(name).matches();
     }
@@ -58,12 +63,25 @@ public final class ConflictNames {
         return free(file, (isShared ? SHARED_MARK : MARK) + user);
     }
 
-    private static Path free(Path file, String mark) {
-        String name = file.getFileName().toString();
+    /** The same for a path of a tree. */
+    public static String beside(String path, String user, boolean isShared, Predicate<String> isTaken) {
+        String folder = TreePaths.parent(path);
+        String mark = (isShared ? SHARED_MARK : MARK) + user;
+        return TreePaths.child(
+                folder, free(TreePaths.name(path), mark, name -> isTaken.test(TreePaths.child(folder, name))));
+    }
 
+    private static Path free(Path file, String mark) {
+        return file.resolveSibling(free(
+                file.getFileName().toString(),
+                mark,
+                name -> Files.exists(file.resolveSibling(name), LinkOption.NOFOLLOW_LINKS)));
+    }
+
+    private static String free(String name, String mark, Predicate<String> isTaken) {
         for (int number = 1; ; number++) {
-            Path free = file.resolveSibling(FileNames.marked(name, mark + (number == 1 ? "" : " " + number) + ")"));
-            if (!Files.exists(free, LinkOption.NOFOLLOW_LINKS)) return free;
+            String marked = FileNames.marked(name, mark + (number == 1 ? "" : " " + number) + ")");
+            if (!isTaken.test(marked)) return marked;
         }
     }
 }

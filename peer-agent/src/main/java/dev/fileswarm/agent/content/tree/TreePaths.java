@@ -3,7 +3,9 @@ package dev.fileswarm.agent.content.tree;
 import dev.fileswarm.agent.base.text.Utf8;
 import dev.fileswarm.protocol.content.PathRules;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The syntax and the order of the paths in a tree. */
@@ -43,6 +45,21 @@ public final class TreePaths {
     /** Whether a path is the root or below it. The empty root is that of the tree. */
     public static boolean isWithin(String path, String root) {
         return root.isEmpty() || path.equals(root) || isBelow(path, root);
+    }
+
+    /** Whether a path is neither too long nor too deep for a tree. */
+    public static boolean isWithinLimits(String path) {
+        return path.getBytes(StandardCharsets.UTF_8).length <= TreeLimits.MAX_PATH_BYTES
+                && name(path).getBytes(StandardCharsets.UTF_8).length <= TreeLimits.MAX_NAME_BYTES
+                && path.chars().filter(character -> character == '/').count() < TreeLimits.MAX_DEPTH;
+    }
+
+    /** The path with its last name in a form that all names share which differ from it only by case or normalization. */
+    public static String folded(String path) {
+        return child(
+                parent(path),
+                NameCollisions.folded(name(path), /* byCase= */ true, /* byNormalization= */ true)
+                        .toLowerCase(Locale.ROOT));
     }
 
     /** Quotes untrusted text for a message, escaping the characters that a terminal would act on. */

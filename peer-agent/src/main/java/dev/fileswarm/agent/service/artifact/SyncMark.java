@@ -14,18 +14,30 @@ public enum SyncMark {
     AUTOMATIC,
 
     /** A person has pushed a synced folder by hand, which confirms all deletions up to this version. */
-    CONFIRMED;
+    CONFIRMED,
+
+    /** A sync has replaced entries that it could not get. A member that has such an entry publishes it again. */
+    UNSEEN;
 
     private static final String CONFIRMED_VALUE = "confirmed";
+    private static final String UNSEEN_VALUE = "unseen";
 
     public static SyncMark in(Map<String, String> attributes) {
         String value = attributes.get(TreeRequest.SYNC_ATTRIBUTE);
-        if (value == null) return NONE;
-        return value.equals(CONFIRMED_VALUE) ? CONFIRMED : AUTOMATIC;
+        return switch (value) {
+            case null -> NONE;
+            case CONFIRMED_VALUE -> CONFIRMED;
+            case UNSEEN_VALUE -> UNSEEN;
+            default -> AUTOMATIC;
+        };
     }
 
     public Map<String, String> attributes() {
-        if (this == NONE) return Map.of();
-        return Map.of(TreeRequest.SYNC_ATTRIBUTE, this == CONFIRMED ? CONFIRMED_VALUE : "1");
+        return switch (this) {
+            case NONE -> Map.of();
+            case AUTOMATIC -> Map.of(TreeRequest.SYNC_ATTRIBUTE, "1");
+            case CONFIRMED -> Map.of(TreeRequest.SYNC_ATTRIBUTE, CONFIRMED_VALUE);
+            case UNSEEN -> Map.of(TreeRequest.SYNC_ATTRIBUTE, UNSEEN_VALUE);
+        };
     }
 }

@@ -1,0 +1,185 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.protocol.chain.Edit;
+import dev.fileswarm.protocol.chain.PathEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises the moves of this machine's user, and repeats those of the others.
+ *
+ * <p>A move changes the paths of bases, and nothing else. The ordinary rules then take an edit or a new file along. If a move cannot be
+ * repeated, those rules delete the source and fetch the target, which loses nothing.
+ */
+@NullMarked
+final class Moves {
+    private final PathTable table;
+    private final Folder folder;
+    private final List<String> renamed = new ArrayList<>();
+
+    Moves(PathTable table, Folder folder) {
+        this.table = table;
+        this.folder = folder;
+    }
+
+    record Move(String from, String to) {
+        /** The new path of one within the source. */
+        String apply(String path) {
+            return to + path.substring(from.length());
+        }
+
+        /** The moves in a change, without those that the move of a folder implies. */
+        static List<Move> in(List<Edit> edits) {
+            Map<String, Move> byTarget = new LinkedHashMap<>();
+            for (Edit edit : edits) {
+                if (edit.movedFrom() != null) byTarget.put(edit.path(), new Move(edit.movedFrom(), edit.path()));
+            }
+            return byTarget.values().stream()
+                    .filter(move -> !move.isImpliedBy(byTarget.get(TreePaths.parent(move.to))))
+                    .toList();
+        }
+
+        private boolean isImpliedBy(@Nullable Move ofFolder) {
+            return ofFolder != null && from.equals(TreePaths.child(ofFolder.from, TreePaths.name(to)));
+        }
+    }
+
+    /** The unpublished move of which a row is the source or the target. It needs a vacated source and a free target. */
+    Optional<Move> at(PathRow row) {
+        return Stream.concat(
+                        table.arrivalsOf(row)
+                                .filter(arrival -> isMove(row, arrival))
+                                .map(arrival -> new Move(row.path(), arrival.path())),
+                        table.sourcesOf(row)
+                                .filter(source -> isMove(source, row))
+                                .map(source -> new Move(source.path(), row.path())))
+                .findFirst();
+    }
+
+    /** A new folder often gets the inode of a deleted one, so one of its files has to have come along. */
+    private boolean isMove(PathRow source, PathRow arrival) {
+        if (!isSameFile(source, arrival)) return false;
+        Move move = new Move(source.path(), arrival.path());
+        return !arrival.disk().isFolder()
+                || table.below(source.path())
+                        .anyMatch(inner -> inner.base().entry() instanceof PathEntry.File
+                                && isSameFile(inner, table.get(move.apply(inner.path()))));
+    }
+
+    private static boolean isSameFile(PathRow source, PathRow arrival) {
+        return arrival.disk().exists()
+                && source.base()
+                        .identity()
+                        .withoutChangeTime()
+                        .equals(arrival.disk().identity().withoutChangeTime());
+    }
+
+    /** Where the disk has what the bases know by this path. */
+    private String locate(String path) {
+        if (path.isEmpty()) return path;
+        PathRow row = table.get(path);
+        return table.arrivalsOf(row)
+                .filter(arrival -> isMove(row, arrival))
+                .map(PathRow::path)
+                .findFirst()
+                .orElseGet(() -> placeInFolder(path));
+    }
+
+    private String placeInFolder(String path) {
+        return TreePaths.child(locate(TreePaths.parent(path)), TreePaths.name(path));
+    }
+
+    /** Repeats a colleague's move on the disk. If the user has moved the same source, the colleague's move wins. */
+    void follow(Move move, long version) throws IOException, InterruptedException {
+        if (table.get(move.to).base().exists()) return;
+        if (TreePaths.isBelow(placeInFolder(move.to), locate(move.from))) undoMovesAbove(move.to);
+        Move onDisk = new Move(locate(move.from), placeInFolder(move.to));
+        Local source = table.get(onDisk.from).disk();
+        if (!source.exists()
+                || source.isFolder() != table.get(move.from).base().revision().isFolder()) return;
+        if (onDisk.from.equals(onDisk.to) || rename(onDisk)) moveBases(move, version);
+    }
+
+    /** Drops the user's moves that would make a cycle with a colleague's. */
+    private void undoMovesAbove(String path) throws IOException, InterruptedException {
+        for (PathRow above : table.above(path)) {
+            Move back = new Move(locate(above.path()), placeInFolder(above.path()));
+            if (!back.from.equals(back.to)) rename(back);
+        }
+    }
+
+    /** Renames on the disk, and returns whether it could. */
+    boolean rename(Move move) throws IOException, InterruptedException {
+        if (TreePaths.isWithin(move.to, move.from)
+                || table.get(move.to).disk().exists()
+                || !table.isReachable(move.from)
+                || !createFoldersAbove(move.to)) return false;
+        Stream.of(move.from, move.to).forEach(new Scanner(table, folder)::aboutToChange);
+        guardTargets(move);
+        Folder.Outcome outcome = folder.rename(table.get(move.from), move.to);
+        if (!(outcome instanceof Folder.Outcome.Done(Local moved))) return false;
+        renamed.add(move.to);
+        for (PathRow row : table.subtree(move.from)) {
+            if (!row.disk().exists()) continue;
+            Local disk = row.path().equals(move.from) ? moved : row.disk();
+            table.put(row.with(Local.ABSENT).guarded(false));
+            table.put(table.get(move.apply(row.path()))
+                    .with(disk.isBlockedBy(Obstacle.Reason.IGNORED) ? Local.UNSEEN : disk));
+        }
+        return true;
+    }
+
+    /** Ignored files go along, and their new paths may not be ignored. The guards have to outlast a crash. */
+    private void guardTargets(Move move) {
+        List<PathRow> local = table.subtree(move.from).stream()
+                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED)
+                        || (row.isGuarded() && row.disk().exists()))
+                .toList();
+        local.forEach(row -> table.put(table.get(move.apply(row.path())).guarded(true)));
+        if (!local.isEmpty()) table.commit(/* isDurable= */ true);
+    }
+
+    /** Call this once the bases have moved. A change just before a rename has had its event under the former path. */
+    void lookAtRenamed() {
+        renamed.forEach(path -> new Scanner(table, folder).look(path, /* isDeep= */ true));
+        renamed.clear();
+    }
+
+    private boolean createFoldersAbove(String path) throws IOException, InterruptedException {
+        for (PathRow above : table.above(path)) {
+            if (above.disk().isOpenFolder()) continue;
+            if (above.disk().exists()) return false;
+            Folder.Outcome outcome = folder.place(List.of(new Folder.Placement(above, PathEntry.FOLDER)))
+                    .getFirst();
+            if (!(outcome instanceof Folder.Outcome.Done(Local created))) return false;
+            table.put(above.with(created).agreed());
+        }
+        return true;
+    }
+
+    /** Call this when the disk has the move. */
+    void moveBases(Move move, long version) {
+        for (PathRow row : table.subtree(move.from)) {
+            PathRow target = table.get(move.apply(row.path()));
+            boolean isGuardMoved =
+                    row.isGuarded() && !row.disk().exists() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED);
+            table.put(row.with(Base.NONE).with(PathRow.Hold.NONE));
+            table.put(target.with(row.base().movedIn(version))
+                    .with(row.hold())
+                    .guarded(target.isGuarded() || isGuardMoved));
+        }
+    }
+}

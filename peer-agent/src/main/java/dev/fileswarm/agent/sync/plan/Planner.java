@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.Revision;
+import dev.fileswarm.protocol.chain.PathEntry;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides about one path, from its row alone. {@link Round} adds what depends on other paths.
+ *
+ * <pre>
+ * disk          head          step
+ * as the base   as the base   none
+ * as the base   differs       take
+ * differs       as the base   send
+ * differs       differs       none if they are equal; an edit beats a deletion; otherwise a conflict
+ * </pre>
+ */
+@NullMarked
+final class Planner {
+    private Planner() {}
+
+    enum Step {
+        NONE,
+        /** Examine the path. */
+        LOOK,
+        /** Hash the file. */
+        READ,
+        /** The disk has an obstacle, so the path keeps its base. */
+        WAIT,
+        /** Publish what the disk has. */
+        SEND,
+        /** Give the disk the head. */
+        TAKE,
+        /** Keep both sides. */
+        CONFLICT
+    }
+
+    static Step decide(PathRow row) {
+        Local disk = row.disk();
+        PathEntry head = row.head().entry();
+        if (disk.obstacle() != null)
+            return switch (disk.obstacle().reason()) {
+                case IGNORED -> row.isTracked() ? Step.LOOK : Step.NONE;
+                case UNSEEN -> Step.LOOK;
+                case UNREAD -> Step.READ;
+                default -> Step.WAIT;
+            };
+        if (disk.has(head)) return Step.NONE;
+        if (disk.has(row.base().entry())
+                || (!disk.exists() && !row.base().revision().has(head))) return Step.TAKE;
+        if (head == null || row.base().revision().has(head)) return Step.SEND;
+        boolean differsInModeAlone = disk.entry() instanceof PathEntry.File mine
+                && head instanceof PathEntry.File theirs
+                && mine.content().equals(theirs.content());
+        return differsInModeAlone ? Step.TAKE : Step.CONFLICT;
+    }
+
+    /**
+     * Replaces a doubted base that the disk does not have. A missing or an outdated file is then taken, and any other difference from the
+     * head is a conflict. So a restore deletes and reverts nothing.
+     */
+    static PathRow withoutDoubt(PathRow row, Sources sources) {
+        if (!row.base().isDoubted() || row.disk().obstacle() != null) return row;
+        PathEntry disk = row.disk().entry();
+        boolean isOutdated = row.head().exists()
+                && disk instanceof PathEntry.File file
+                && sources.isFormer(row.path(), file.content());
+        return row.with(Base.of(isOutdated ? new Revision(disk, 0, 0, Revision.UNKNOWN_AUTHOR) : Revision.NONE))
+                .with(PathRow.Hold.NONE)
+                .agreed();
+    }
+}

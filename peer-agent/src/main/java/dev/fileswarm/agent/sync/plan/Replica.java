@@ -1,0 +1,204 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.content.tree.chain.Annex;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.content.ContentId;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One member's copy of a synced folder. Its caller tells it what may have changed, and runs {@linkplain #step steps} while it {@linkplain
+ * #hasWork has work}. Hashing and fetching run elsewhere, so no step waits for a file. Not thread-safe.
+ *
+ * <p>It keeps these promises, each of which the simulation asserts:
+ *
+ * <ul>
+ *   <li>Every write survives, unless somebody who had it has replaced or deleted it.
+ *   <li>Members that reach each other and the tracker end with equal folders, and then make no further version.
+ *   <li>A path delays only itself, and a machine that is offline delays only its own files.
+ *   <li>A restore of the tracker, the table or the folder deletes and reverts nothing.
+ *   <li>A large deletion spreads only if a person confirms it.
+ *   <li>Ignored files and a reader's edits stay on their machine.
+ * </ul>
+ *
+ * <p>It may be killed at any moment. After a failure of its storage, the caller has to start a new one from the last commit.
+ */
+@NullMarked
+public final class Replica {
+    /** What a member may do. */
+    public enum Role {
+        WRITER,
+        /** A writer whose changes the tag refuses at the moment. It still receives. */
+        HELD_UP_WRITER,
+        READER
+    }
+
+    private final Member member;
+    private final PathTable table;
+    private final Scanner scanner;
+
+    private Role role;
+    private boolean isScanned;
+    private boolean hasBegun;
+    private boolean hasOnlyRead;
+    private boolean isBehind = true;
+
+    public Replica(Member member, Role role) {
+        this.member = member;
+        this.table = member.table();
+        this.scanner = new Scanner(table, member.folder());
+        this.role = role;
+    }
+
+    /** Examines paths that may have changed. Both ends of a move have to come before the next step. */
+    public void look(Collection<String> paths) {
+        if (!isScanned || paths.isEmpty()) return;
+        paths.forEach(path -> scanner.look(path, /* isDeep= */ false));
+        unreadAtStart().forEach(member.folder()::read);
+    }
+
+    /** Makes the next step examine every path, as after events were lost. */
+    public void lookAtAll() {
+        isScanned = false;
+    }
+
+    /** Examines every path now, in case an event was lost. */
+    public void walk() throws IOException {
+        if (isScanned) scanAll();
+    }
+
+    /** Examines and hashes the paths again that wait for this reason. */
+    public void reread(Obstacle.Reason reason) {
+        table.waitingFor(reason).forEach(row -> table.put(row.with(Local.UNSEEN)));
+    }
+
+    /** Takes the result of {@link Folder#read}, unless the path has changed meanwhile. */
+    public void hashed(PathRow asked, Local result) {
+        PathRow row = table.get(asked.path());
+        if (row.disk().equals(asked.disk())) scanner.observe(row, result);
+    }
+
+    public void tagMayHaveMoved() {
+        isBehind = true;
+    }
+
+    public void supplyChanged(ContentId content) {
+        Stream.concat(table.wanting(content), table.holding(content))
+                .filter(row -> row.waiting() != null)
+                .forEach(row -> table.makeDue(row.path()));
+    }
+
+    /** Plans the paths again that wait for this reason. */
+    public void retry(Obstacle.Reason reason) {
+        table.waitingFor(reason).forEach(row -> table.makeDue(row.path()));
+    }
+
+    public void become(Role next) {
+        if (next == role) return;
+        role = next;
+        Stream.of(Obstacle.Reason.UNPUBLISHED, Obstacle.Reason.STAYS_LOCAL, Obstacle.Reason.NO_SOURCE)
+                .forEach(this::retry);
+    }
+
+    /** Notes that another member has had all files of a version. */
+    public void delivered(ChainPosition.Parent version) {
+        if (table.knows(Annex.Mark.of(version)))
+            table.update(state -> state.deliveredThrough(Math.max(state.delivered(), version.number())));
+    }
+
+    /** Lets the held deletions go ahead. */
+    public void confirmDeletions() {
+        table.list(PathTable.Index.HELD).forEach(row -> table.put(row.with(PathRow.Hold.CONFIRMED)));
+        table.commit(/* isDurable= */ true);
+    }
+
+    /** Fetches the files again whose deletion on this machine is held. */
+    public void takeBackDeletions() {
+        table.waitingFor(Obstacle.Reason.HELD_DELETION)
+                .forEach(row -> table.put(row.with(Base.NONE).with(PathRow.Hold.NONE)));
+        table.commit(/* isDurable= */ true);
+    }
+
+    /** Lets the files be published that were ignored once. */
+    public void confirmFormerlyIgnored() {
+        table.waitingFor(Obstacle.Reason.WAS_IGNORED).forEach(row -> table.put(row.guarded(false)));
+    }
+
+    /** Whether a step would do something. Paths may still wait for a file to be hashed or fetched. */
+    public boolean hasWork() {
+        if (!isScanned) return true;
+        return hasBegun
+                ? isBehind || table.count(PathTable.Index.DUE) > 0
+                : unreadAtStart().noneMatch(_ -> true);
+    }
+
+    /** Whether the table has the tag's version, as far as this machine has heard. */
+    public boolean hasCaughtUp() {
+        return isScanned && !isBehind;
+    }
+
+    public void step() throws AgentException, IOException, InterruptedException {
+        if (isRestored()) doubt();
+        if (!isScanned) scanAll();
+        hasBegun |= unreadAtStart().findAny().isEmpty();
+        if (!hasBegun) return;
+
+        if (isBehind) member.tag().read(table, new Incoming(member));
+        isBehind = true; // a change whose answer is lost may be published
+        Round round = new Round(member, role, /* mayOnlyRead= */ !hasOnlyRead);
+        isBehind = !round.run();
+        hasOnlyRead = round.hasOnlyRead();
+        table.commit(/* isDurable= */ false);
+    }
+
+    private boolean isRestored() throws IOException {
+        return member.folder().readMarker() != table.state().marker()
+                || table.state().marker() == 0;
+    }
+
+    private void scanAll() throws IOException {
+        scanner.lookAtAll();
+        if (!hasBegun) {
+            Arrays.stream(Obstacle.Reason.values()).forEach(this::retry);
+            unreadAtStart().forEach(member.folder()::read);
+        }
+        isScanned = true;
+    }
+
+    /** The last run may have placed these files without recording it. They have to meet the version that they are from. */
+    private Stream<PathRow> unreadAtStart() {
+        return hasBegun ? Stream.empty() : table.list(PathTable.Index.UNREAD);
+    }
+
+    /** The folder or the table has been restored or recreated, so the bases may be newer or older than the files. */
+    private void doubt() throws IOException {
+        table.below("").filter(row -> row.base().exists()).forEach(row -> {
+            table.put(row.with(row.base().doubted()).with(Local.UNSEEN));
+            table.commitIfLarge();
+        });
+        table.update(state -> state.aboutToSend(null));
+        table.commit(/* isDurable= */ true);
+        isScanned = false;
+        renewMarker();
+    }
+
+    /** Makes all earlier copies of the table recognisable. Call it when the folder comes to rest after a change. */
+    public void checkpoint() throws IOException {
+        if (!isRestored()) renewMarker();
+    }
+
+    private void renewMarker() throws IOException {
+        long value = member.folder().renewMarker();
+        table.update(state -> state.marked(value));
+        table.commit(/* isDurable= */ true);
+    }
+}

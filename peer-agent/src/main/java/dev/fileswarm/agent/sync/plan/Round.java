@@ -1,0 +1,361 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.content.tree.ConflictNames;
+import dev.fileswarm.agent.service.artifact.SyncMark;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.Deletions;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.agent.sync.table.TableState;
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.Edit;
+import dev.fileswarm.protocol.chain.PathEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Plans some due rows, publishes at most one change, and places what is ready. Each row ends settled, parked with a reason, or due again.
+ *
+ * <p>Moves go first, in a change of their own. So do reverts, because that change is marked as made without having seen what it replaces.
+ */
+@NullMarked
+final class Round {
+    /** Bounds the time for which a round delays a save, and its memory. */
+    private static final int MAX_ROWS = 5_000;
+
+    private final Member member;
+    private final PathTable table;
+    private final Replica.Role role;
+    private final Moves moves;
+    private final Draft draft;
+    private final Draft reverts;
+
+    /** By path. Removals come first, from the deepest on. */
+    private final Map<String, Folder.Placement> placements = new LinkedHashMap<>();
+
+    private final boolean mayOnlyRead;
+    private boolean hasOnlyRead;
+    private boolean isConfirmed;
+
+    /** @param mayOnlyRead whether to end after starting to hash new files, so that they share a version with their folders */
+    Round(Member member, Replica.Role role, boolean mayOnlyRead) {
+        this.mayOnlyRead = mayOnlyRead;
+        this.member = member;
+        this.table = member.table();
+        this.role = role;
+        this.moves = new Moves(table, member.folder());
+        this.draft = new Draft(table);
+        this.reverts = new Draft(table);
+    }
+
+    /** Returns false if another member's change has come first. */
+    boolean run() throws AgentException, IOException, InterruptedException {
+        List<PathRow> rows = table.list(PathTable.Index.DUE).limit(MAX_ROWS).toList();
+        if (lookAtUnseen(rows)) return true;
+        if (role == Replica.Role.WRITER) {
+            rows.forEach(row ->
+                    moves.at(row).filter(move -> !draft.touches(move.from())).ifPresent(draft::move));
+            if (!draft.isEmpty()) return publish(draft, SyncMark.AUTOMATIC);
+        }
+        hasOnlyRead = mayOnlyRead && role == Replica.Role.WRITER && readNew(rows);
+        if (hasOnlyRead) return true;
+        plan(rows);
+        try {
+            return reverts.isEmpty()
+                    ? publish(draft, isConfirmed ? SyncMark.CONFIRMED : SyncMark.AUTOMATIC)
+                    : publish(reverts, SyncMark.UNSEEN);
+        } finally {
+            place();
+            moves.lookAtRenamed();
+        }
+    }
+
+    boolean hasOnlyRead() {
+        return hasOnlyRead;
+    }
+
+    private boolean readNew(List<PathRow> rows) {
+        List<PathRow> unread = rows.stream()
+                .filter(row -> Planner.decide(row.agreed()) == Planner.Step.READ)
+                .toList();
+        unread.forEach(this::read);
+        return !unread.isEmpty();
+    }
+
+    private void read(PathRow row) {
+        park(row, Obstacle.Reason.UNREAD);
+        member.folder().read(row);
+    }
+
+    private boolean lookAtUnseen(List<PathRow> rows) {
+        Scanner scanner = new Scanner(table, member.folder());
+        boolean hasLooked = false;
+        for (PathRow due : rows) {
+            if (Planner.decide(table.get(due.path())) != Planner.Step.LOOK) continue;
+            scanner.look(due.path(), /* isDeep= */ false);
+            if (Planner.decide(table.get(due.path())) == Planner.Step.LOOK)
+                table.park(due.path(), Obstacle.Reason.DEPENDS.alone());
+            hasLooked = true;
+        }
+        return hasLooked;
+    }
+
+    private void plan(List<PathRow> rows) throws IOException, InterruptedException {
+        for (PathRow row : rows)
+            table.put(Planner.withoutDoubt(table.get(row.path()).agreed(), member.sources()));
+        List<PathRow> sent = new ArrayList<>();
+        List<String> taken = new ArrayList<>();
+        for (PathRow due : rows) {
+            PathRow row = table.get(due.path());
+            boolean isMoved = role == Replica.Role.HELD_UP_WRITER
+                    && moves.at(row).filter(move -> Draft.canMove(table, move)).isPresent();
+            if (isMoved) {
+                park(row, Obstacle.Reason.UNPUBLISHED);
+                continue;
+            }
+            switch (Planner.decide(row)) {
+                case NONE -> {
+                    table.put(row.guarded(false));
+                    table.park(row.path(), null);
+                }
+                case LOOK -> {}
+                case READ -> read(row);
+                case WAIT -> awaitObstacle(row);
+                case SEND -> {
+                    if (hasSurvivors(row)) taken.add(row.path());
+                    else sent.add(row);
+                }
+                case TAKE, CONFLICT -> taken.add(row.path());
+            }
+        }
+        holdDeletions(sent);
+        for (PathRow row : sent.reversed()) send(table.get(row.path()));
+        for (String path : taken.reversed()) {
+            if (isRemoval(table.get(path))) take(table.get(path));
+        }
+        for (String path : taken) {
+            if (!isRemoval(table.get(path)) && !placements.containsKey(path)) take(table.get(path));
+        }
+    }
+
+    /** If the user has overwritten an entry that nobody else has, the others would wait for it as long as this path does. */
+    private void awaitObstacle(PathRow row) {
+        Base base = row.base();
+        boolean isLost = role == Replica.Role.WRITER
+                && table.state().isUnsent(base)
+                && row.head().has(base.entry())
+                && base.entry() instanceof PathEntry.File file
+                && member.sources().isLost(file.content());
+        if (!isLost || !reverts.set(row, Objects.requireNonNull(base.unsent()).fallback()))
+            table.park(row.path(), row.disk().obstacle());
+    }
+
+    /** Whether the user has deleted or replaced a folder in which a colleague has changed something. */
+    private boolean hasSurvivors(PathRow row) {
+        return row.head().isFolder()
+                && table.below(row.path())
+                        .anyMatch(inner -> inner.head().exists()
+                                && !inner.head().has(inner.base().entry()));
+    }
+
+    /** Once a hold has begun, it takes each further deletion. */
+    private void holdDeletions(List<PathRow> sent) {
+        if (role == Replica.Role.READER) return;
+        List<Edit> edits = sent.stream()
+                .filter(row -> row.hold() != PathRow.Hold.CONFIRMED)
+                .map(row -> new Edit(row.path(), row.head().entry(), row.disk().entry()))
+                .toList();
+        TableState state = table.state();
+        long files = Objects.requireNonNull(state.head()).files();
+        if (table.count(Obstacle.Reason.HELD_DELETION) == 0
+                && !state.sent()
+                        .isExceededBy(
+                                edits, files, member.limits(), member.time().millis())) return;
+        for (Edit edit : Deletions.droppedBy(edits))
+            table.put(table.get(edit.path()).with(PathRow.Hold.HELD));
+    }
+
+    private void send(PathRow row) {
+        boolean dropsFile =
+                row.head().entry() instanceof PathEntry.File && !(row.disk().entry() instanceof PathEntry.File);
+        if (role == Replica.Role.READER) park(row, Obstacle.Reason.STAYS_LOCAL);
+        else if (row.isGuarded() && row.disk().exists()) park(row, Obstacle.Reason.WAS_IGNORED);
+        else if (dropsFile && row.hold() == PathRow.Hold.HELD) park(row, Obstacle.Reason.HELD_DELETION);
+        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
+        else if (draft.set(row, row.disk().entry())) isConfirmed |= row.hold() == PathRow.Hold.CONFIRMED;
+        else if (!draft.isFull()) park(row, Obstacle.Reason.DEPENDS);
+    }
+
+    private static boolean isRemoval(PathRow row) {
+        return !row.head().exists() || (row.disk().isFolder() && !row.head().isFolder());
+    }
+
+    private void take(PathRow row) throws IOException, InterruptedException {
+        Planner.Step step = Planner.decide(row);
+        boolean isConflict = row.disk().exists() && step != Planner.Step.TAKE;
+        if (step == Planner.Step.NONE || row.disk().obstacle() != null)
+            return; // a folder above it has got a conflict name
+        if (!table.above(row.path()).stream().allMatch(this::willBeFolder)) {
+            park(row, Obstacle.Reason.DEPENDS);
+        } else if (row.hold() == PathRow.Hold.HELD
+                && !isConflict
+                && row.disk().exists()
+                && !(row.head().entry() instanceof PathEntry.File)) {
+            park(row, Obstacle.Reason.HELD_INCOMING_DELETION);
+        } else if (isSupplied(row, isConflict)) {
+            if (isConflict) setAside(row);
+            else if (row.disk().isFolder()) replaceFolder(row);
+            else if (isExpendable(row)) place(row);
+            else park(row, Obstacle.Reason.FETCHING);
+        }
+    }
+
+    private boolean willBeFolder(PathRow row) {
+        Folder.Placement placement = placements.get(row.path());
+        return placement == null ? row.disk().isOpenFolder() : placement.next() instanceof PathEntry.Folder;
+    }
+
+    /** Returns whether the head can be placed, and otherwise does what can be done without it. */
+    private boolean isSupplied(PathRow row, boolean isConflict) {
+        if (!(row.head().entry() instanceof PathEntry.File file)) return true;
+        Sources.Supply supply = member.sources().want(file.content());
+        String author = row.head().author();
+        if (supply == Sources.Supply.READY) return true;
+        if (supply == Sources.Supply.GONE && role == Replica.Role.WRITER) {
+            if (isConflict && !row.isGuarded() && takeName(row)) return false;
+            boolean isMine = author.equals(member.name()) || member.sources().isAbsent(author);
+            if (isMine
+                    && reverts.set(
+                            row, row.disk().has(row.base().entry()) ? row.base().entry() : null)) return false;
+        }
+        Obstacle.Reason reason = switch (supply) {
+            case READY, COMING -> Obstacle.Reason.FETCHING;
+            case NO_ROOM -> Obstacle.Reason.NO_ROOM;
+            case NO_SOURCE, GONE -> Obstacle.Reason.NO_SOURCE;
+        };
+        table.park(row.path(), reason.with(author));
+        return false;
+    }
+
+    /** This machine may have the only copy of a file that the tag has moved, although the move could not be repeated here. */
+    private boolean isExpendable(PathRow row) {
+        return !(row.disk().entry() instanceof PathEntry.File file)
+                || table.wanting(file.content()).findAny().isEmpty()
+                || member.sources().want(file.content()) == Sources.Supply.READY;
+    }
+
+    /** A deletion takes only paths that have a base, so the folder stays for any others. */
+    private void replaceFolder(PathRow row) throws IOException, InterruptedException {
+        Supplier<Stream<PathRow>> staying = () ->
+                table.below(row.path()).filter(inner -> inner.disk().exists() && !placements.containsKey(inner.path()));
+        if (staying.get().findAny().isEmpty()) {
+            place(row);
+        } else if (!row.head().exists()) {
+            park(row, Obstacle.Reason.LEFT_OVER);
+        } else if (staying.get().anyMatch(inner -> Planner.decide(inner) == Planner.Step.SEND && !inner.isGuarded())) {
+            if (role == Replica.Role.READER) setAsideFolder(row);
+            else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
+            else if (!takeName(row) && !draft.isFull()) park(row, Obstacle.Reason.DEPENDS);
+        } else {
+            boolean isOnlyIgnored = staying.get()
+                    .allMatch(
+                            inner -> inner.disk().isOpenFolder() || inner.disk().isBlockedBy(Obstacle.Reason.IGNORED));
+            park(row, isOnlyIgnored ? Obstacle.Reason.IGNORED_FILES_IN_THE_WAY : Obstacle.Reason.DEPENDS);
+        }
+    }
+
+    /** Waits for the removals in the folder, whose paths the rename would change. */
+    private void setAsideFolder(PathRow row) throws IOException, InterruptedException {
+        if (table.below(row.path()).noneMatch(inner -> placements.containsKey(inner.path()))) setAside(row);
+    }
+
+    private boolean takeName(PathRow row) {
+        String author = row.head().author();
+        return draft.takeName(row, conflictNameOf(row, author.isEmpty() ? "unknown" : author, /* isShared= */ true));
+    }
+
+    /** Gives this machine's side a conflict name. The next round publishes that, and places the head. */
+    private void setAside(PathRow row) throws IOException, InterruptedException {
+        boolean isShared = role != Replica.Role.READER && !row.isGuarded();
+        String copy = conflictNameOf(row, member.name(), isShared);
+        if (!moves.rename(new Moves.Move(row.path(), copy))) {
+            park(row, Obstacle.Reason.NOT_WRITABLE);
+            new Scanner(table, member.folder()).look(row.path(), /* isDeep= */ false);
+            return;
+        }
+        if (!isShared) table.put(table.get(copy).with(Local.UNSEEN).guarded(true));
+        // The user has deleted the other paths of a folder that is now a file, but has not deleted the head.
+        for (PathRow inner : row.disk().isFolder() ? table.subtree(row.path()) : List.of(table.get(row.path())))
+            table.put(inner.with(Base.NONE).with(PathRow.Hold.NONE));
+        if (!row.disk().isFolder()) place(table.get(row.path()));
+    }
+
+    private String conflictNameOf(PathRow row, String machine, boolean isShared) {
+        return ConflictNames.beside(
+                row.path(),
+                machine,
+                isShared,
+                name -> !table.get(name).equals(PathRow.empty(name)) || draft.touches(name));
+    }
+
+    private void place(PathRow row) {
+        placements.put(row.path(), new Folder.Placement(row, row.head().entry()));
+    }
+
+    private void park(PathRow row, Obstacle.Reason reason) {
+        table.park(row.path(), reason.alone());
+    }
+
+    /** The rows of the draft stay due until its version has settled them. */
+    private boolean publish(Draft change, SyncMark mark) throws AgentException, IOException, InterruptedException {
+        if (change.isEmpty()) return true;
+        List<Edit> edits = change.edits();
+        Optional<ChainPosition.Parent> version = member.tag()
+                .publish(Objects.requireNonNull(table.state().head()), edits, mark, id -> {
+                    table.update(state -> state.aboutToSend(id));
+                    table.commit(/* isDurable= */ false);
+                });
+        if (version.isEmpty()) return false;
+        new Incoming(member)
+                .version(new Tag.Version(version.get(), member.name(), mark, /* isRollback= */ false, edits));
+        return true;
+    }
+
+    private void place() throws IOException, InterruptedException {
+        if (placements.isEmpty()) return;
+        List<Folder.Placement> all = List.copyOf(placements.values());
+        Scanner scanner = new Scanner(table, member.folder());
+        placements.keySet().forEach(scanner::aboutToChange);
+        table.commit(/* isDurable= */ false);
+
+        Iterator<Folder.Outcome> outcomes = member.folder().place(all).iterator();
+        for (Folder.Placement placement : all) {
+            PathRow row = table.get(placement.row().path());
+            switch (outcomes.next()) {
+                case Folder.Outcome.Done(Local disk) ->
+                    table.put(row.with(disk)
+                            .with(Base.of(placement.row().head()))
+                            .with(PathRow.Hold.NONE)
+                            .guarded(false)
+                            .agreed());
+                case Folder.Outcome.Stale() -> {
+                    if (table.isReachable(row.path())) table.put(row.with(Local.UNSEEN));
+                    else park(row, Obstacle.Reason.DEPENDS);
+                }
+                case Folder.Outcome.Failed(Obstacle cause) -> table.park(row.path(), cause);
+            }
+        }
+    }
+}

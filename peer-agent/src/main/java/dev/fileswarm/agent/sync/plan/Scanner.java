@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Brings the table's view of the disk up to date. An obstacle hides what is below it, and that is never taken as deleted. */
+@NullMarked
+record Scanner(PathTable table, Folder folder) {
+    /**
+     * Examines a path. A folder is listed if it is new to the table.
+     *
+     * @param isDeep whether to list every folder
+     */
+    void look(String path, boolean isDeep) {
+        for (PathRow above : table.above(path)) {
+            if (above.disk().isOpenFolder() && folder.examine(above).equals(above.disk())) continue;
+            examine(above, isDeep);
+            return;
+        }
+        examine(table.get(path), isDeep);
+    }
+
+    void lookAtAll() throws IOException {
+        examineChildren("", folder.list(""), /* isDeep= */ true);
+    }
+
+    private void examine(PathRow row, boolean isDeep) {
+        Local found = folder.examine(row);
+        if (!found.isOpenFolder() || (!isDeep && found.equals(row.disk()))) {
+            observe(row, found);
+            return;
+        }
+        try {
+            Collection<String> names = folder.list(row.path());
+            // The new rows inherit the guard, which the folder itself may lose.
+            table.put(row.with(found));
+            examineChildren(row.path(), names, /* isDeep= */ true);
+            observe(table.get(row.path()), found);
+        } catch (IOException e) {
+            observe(row, Local.blocked(Obstacle.Reason.UNREADABLE.alone(), /* isFolder= */ true, found.identity()));
+        }
+    }
+
+    private void examineChildren(String path, Collection<String> names, boolean isDeep) {
+        Set<String> present = new HashSet<>(names);
+        boolean isGuarded = table.get(path).isGuarded();
+        table.children(path)
+                .filter(row -> !present.contains(TreePaths.name(row.path())))
+                .forEach(row -> observe(row, Local.ABSENT));
+        for (String name : names) {
+            PathRow row = table.get(TreePaths.child(path, name));
+            examine(isGuarded && !row.disk().exists() ? row.guarded(true) : row, isDeep);
+        }
+    }
+
+    void observe(PathRow row, Local found) {
+        set(row, found);
+        boolean isIgnored = found.isBlockedBy(Obstacle.Reason.IGNORED);
+        if (found.isOpenFolder() || (found.obstacle() != null && !isIgnored)) return;
+        table.below(row.path())
+                .filter(inner -> !isIgnored || !inner.isTracked())
+                .forEach(inner -> set(inner, Local.ABSENT));
+    }
+
+    /** An ignored file that has vanished keeps a guard until the next planning, since it may have been moved with its folder. */
+    private void set(PathRow row, Local found) {
+        boolean hasVanished = row.disk().isBlockedBy(Obstacle.Reason.IGNORED) && !found.exists();
+        boolean isGuarded = !found.isBlockedBy(Obstacle.Reason.IGNORED) && (row.isGuarded() || hasVanished);
+        table.put(row.with(found).guarded(isGuarded).agreed());
+        table.commitIfLarge();
+    }
+
+    /** Call this before the sync changes a path. A colleague's patterns must not publish what this machine's user has kept local. */
+    void aboutToChange(String path) {
+        if (!TreePaths.name(path).equals(ScanOptions.IGNORE_FILE)) return;
+        table.below(TreePaths.parent(path))
+                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
+                .forEach(row -> table.put(row.with(Local.UNSEEN).guarded(true)));
+        table.commit(/* isDurable= */ true);
+    }
+}

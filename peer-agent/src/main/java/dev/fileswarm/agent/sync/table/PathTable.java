@@ -1,0 +1,315 @@
+package dev.fileswarm.agent.sync.table;
+
+import dev.fileswarm.agent.content.tree.ConflictNames;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.chain.Annex;
+import dev.fileswarm.agent.content.tree.displaced.Expectation;
+import dev.fileswarm.agent.platform.files.FileIdentity;
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.protocol.chain.TreeState;
+import dev.fileswarm.protocol.content.ContentId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a synced folder, and the indexes that let each step look only at the paths that it concerns.
+ *
+ * <p>A row is <em>due</em> if the planner has to look at it. Changing a row makes it due, and also the rows around it that depend on it. One
+ * thread changes the table. Others may read its rows, if the storage allows that.
+ */
+@NullMarked
+public final class PathTable implements TreeState {
+    /** A tracker that is restored to an earlier version than these leaves no common ancestor. */
+    private static final int MAX_KNOWN_VERSIONS = 10_000;
+
+    /** Larger files take too long to hash for a start to wait for them. */
+    private static final long MAX_AWAITED_BYTES = 64 << 20;
+
+    private static final int MAX_UNCOMMITTED_ROWS = 20_000;
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    /** Sorts after every path and every key of the same index. */
+    private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
+
+    /** A set of rows. Its letter is stored. */
+    public enum Index {
+        DUE('d'),
+        HELD('h'),
+        /** The conflict copies on the disk. */
+        CONFLICTS('c'),
+        /** The small synced files that have changed, and are not hashed yet. */
+        UNREAD('u');
+
+        private final String prefix;
+
+        Index(char letter) {
+            this.prefix = String.valueOf(letter);
+        }
+    }
+
+    private final Storage storage;
+    private volatile TableState state;
+    private int uncommittedRows;
+
+    public PathTable(Storage storage) {
+        this.storage = storage;
+        this.state = storage.state();
+    }
+
+    public TableState state() {
+        return state;
+    }
+
+    public void update(UnaryOperator<TableState> change) {
+        state = change.apply(state);
+    }
+
+    public void commit(boolean isDurable) {
+        storage.commit(state, isDurable);
+        uncommittedRows = 0;
+    }
+
+    /** Bounds the memory that uncommitted rows take. Call it only where a crash would leave a table that makes sense. */
+    public void commitIfLarge() {
+        if (uncommittedRows >= MAX_UNCOMMITTED_ROWS) commit(/* isDurable= */ false);
+    }
+
+    /** Returns an empty row for an unknown path. */
+    public PathRow get(String path) {
+        PathRow row = storage.find(path);
+        return row == null ? PathRow.empty(path) : row;
+    }
+
+    public void put(PathRow changed) {
+        PathRow former = get(changed.path());
+        PathRow row = changed.waitingFor(changed.isSettled() ? null : former.waiting());
+        if (row.equals(former)) return;
+        replace(former, row);
+        if (row.isSettled()) storage.removeKey(Index.DUE.prefix + row.path());
+        else makeDue(row.path());
+        for (PathRow above : above(row.path())) {
+            if (above.waiting() != null) makeDue(above.path());
+        }
+        pathsAfter(prefixOf(Obstacle.Reason.DEPENDS) + row.path() + "/")
+                .forEach(rest -> makeDue(row.path() + "/" + rest));
+    }
+
+    public void makeDue(String path) {
+        storage.addKey(Index.DUE.prefix + path);
+    }
+
+    /** Ends the planning of a row, until it changes or is made due. */
+    public void park(String path, @Nullable Obstacle wait) {
+        PathRow row = get(path);
+        PathRow parked = row.waitingFor(row.isSettled() ? null : wait);
+        if (!parked.equals(row)) replace(row, parked);
+        storage.removeKey(Index.DUE.prefix + path);
+    }
+
+    private void replace(PathRow former, PathRow row) {
+        uncommittedRows++;
+        List<String> formerKeys = keysOf(former);
+        List<String> keys = keysOf(row);
+        formerKeys.stream().filter(key -> !keys.contains(key)).forEach(storage::removeKey);
+        keys.stream().filter(key -> !formerKeys.contains(key)).forEach(storage::addKey);
+        if (row.equals(PathRow.empty(row.path()))) storage.remove(row.path());
+        else storage.put(row);
+    }
+
+    private static List<String> keysOf(PathRow row) {
+        List<String> prefixes = new ArrayList<>();
+        Local disk = row.disk();
+        PathEntry.File wanted = row.wanted();
+        if (disk.entry() instanceof PathEntry.File file) prefixes.add(prefixOf('o', file.content()));
+        if (wanted != null) prefixes.add(prefixOf('w', wanted.content()));
+        if (isArrival(row)) prefixes.add(prefixOf('a', disk.identity()));
+        if (isVacated(row)) prefixes.add(prefixOf('v', row.base().identity()));
+        if (row.waiting() != null) prefixes.add(prefixOf(row.waiting().reason()));
+        if (row.hold() == PathRow.Hold.HELD) prefixes.add(Index.HELD.prefix);
+        if (disk.exists() && ConflictNames.isOfEitherKind(TreePaths.name(row.path())))
+            prefixes.add(Index.CONFLICTS.prefix);
+        if (row.isTracked()
+                && disk.isBlockedBy(Obstacle.Reason.UNREAD)
+                && disk.identity().sizeBytes() <= MAX_AWAITED_BYTES) prefixes.add(Index.UNREAD.prefix);
+        if (!row.equals(PathRow.empty(row.path()))
+                && !TreePaths.folded(row.path()).equals(row.path())) prefixes.add(prefixOfNamesakes(row.path()));
+        prefixes.replaceAll(prefix -> prefix + row.path());
+        return prefixes;
+    }
+
+    private static String prefixOf(char index, ContentId content) {
+        return index + HEX.toHexDigits(ByteBuffer.wrap(content.root().toBytes()).getLong());
+    }
+
+    private static String prefixOf(char index, FileIdentity identity) {
+        return index + HEX.toHexDigits(Expectation.stampOf(identity));
+    }
+
+    private static String prefixOfNamesakes(String path) {
+        return "n" + HEX.toHexDigits(TreePaths.folded(path).hashCode());
+    }
+
+    private static String prefixOf(Obstacle.Reason reason) {
+        return "r" + reason.name() + ":";
+    }
+
+    /** Whether a path may be the target of a move that this machine's user has made. */
+    private static boolean isArrival(PathRow row) {
+        return !row.base().exists() && (row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.Reason.UNREAD));
+    }
+
+    /** The same for its source. */
+    private static boolean isVacated(PathRow row) {
+        return !row.disk().exists()
+                && !row.base().isDoubted()
+                && !row.base().identity().equals(Local.NO_IDENTITY);
+    }
+
+    public Stream<PathRow> list(Index index) {
+        return rowsAfter(index.prefix);
+    }
+
+    public Stream<PathRow> waitingFor(Obstacle.Reason reason) {
+        return rowsAfter(prefixOf(reason));
+    }
+
+    public long count(Index index) {
+        return storage.countKeys(index.prefix, index.prefix + LAST);
+    }
+
+    public long count(Obstacle.Reason reason) {
+        return storage.countKeys(prefixOf(reason), prefixOf(reason) + LAST);
+    }
+
+    /** The rows whose disk has a content. */
+    public Stream<PathRow> holding(ContentId content) {
+        return rowsAfter(prefixOf('o', content))
+                .filter(row -> row.disk().entry() instanceof PathEntry.File file
+                        && file.content().equals(content));
+    }
+
+    /** The rows whose disk is to get a content. */
+    public Stream<PathRow> wanting(ContentId content) {
+        return rowsAfter(prefixOf('w', content)).filter(row -> {
+            PathEntry.File file = row.wanted();
+            return file != null && file.content().equals(content);
+        });
+    }
+
+    /** The other rows whose names a disk that ignores case would take for this one's. */
+    public Stream<PathRow> namesakesOf(String path) {
+        String folded = TreePaths.folded(path);
+        return Stream.concat(
+                        Stream.ofNullable(folded.equals(path) ? null : storage.find(folded)),
+                        rowsAfter(prefixOfNamesakes(path)))
+                .filter(row ->
+                        !row.path().equals(path) && TreePaths.folded(row.path()).equals(folded));
+    }
+
+    /** Whether the disk has had every file of the head. */
+    public boolean hasAll() {
+        return state.head() != null && storage.countKeys("w", "w" + LAST) == 0;
+    }
+
+    /** The new paths at which the file of a vacated base lies now. */
+    public Stream<PathRow> arrivalsOf(PathRow source) {
+        if (!isVacated(source)) return Stream.empty();
+        return rowsAfter(prefixOf('a', source.base().identity()));
+    }
+
+    /** The vacated paths from which a new path may have been moved. */
+    public Stream<PathRow> sourcesOf(PathRow arrival) {
+        if (!isArrival(arrival)) return Stream.empty();
+        return rowsAfter(prefixOf('v', arrival.disk().identity()));
+    }
+
+    private Stream<PathRow> rowsAfter(String prefix) {
+        return pathsAfter(prefix).map(this::get);
+    }
+
+    /** Each step looks the next key up, so the table may change meanwhile. */
+    private Stream<String> pathsAfter(String prefix) {
+        return Stream.iterate(
+                        storage.ceilingKey(prefix),
+                        key -> key != null && key.startsWith(prefix),
+                        key -> storage.ceilingKey(key + "/"))
+                .map(key -> Objects.requireNonNull(key).substring(prefix.length()));
+    }
+
+    /** The rows in a folder at any depth, in index order. The table may change meanwhile. The root is the empty path. */
+    public Stream<PathRow> below(String folder) {
+        return walk(folder, "/");
+    }
+
+    /** The same for a folder's own entries. */
+    public Stream<PathRow> children(String folder) {
+        return walk(folder, "\0");
+    }
+
+    /** A path with a slash appended sorts before all paths below it, and one with a NUL after them. */
+    private Stream<PathRow> walk(String folder, String suffix) {
+        return Stream.iterate(
+                storage.ceilingRow(folder + "/"),
+                row -> row != null && TreePaths.isWithin(row.path(), folder),
+                row -> storage.ceilingRow(row.path() + suffix));
+    }
+
+    /** A path's row, and those below it. */
+    public List<PathRow> subtree(String path) {
+        return Stream.concat(Stream.of(get(path)), below(path)).toList();
+    }
+
+    /** The rows of the folders above a path, from the top. */
+    public List<PathRow> above(String path) {
+        List<PathRow> rows = new ArrayList<>();
+        for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1))
+            rows.add(get(path.substring(0, end)));
+        return rows;
+    }
+
+    /** Whether the disk has a folder without an obstacle at each path above this one. */
+    public boolean isReachable(String path) {
+        return above(path).stream().allMatch(row -> row.disk().isOpenFolder());
+    }
+
+    @Override
+    public @Nullable PathEntry find(String path) {
+        return get(path).head().entry();
+    }
+
+    @Override
+    public Stream<String> pathsBelow(String folder) {
+        return below(folder).filter(row -> row.head().exists()).map(PathRow::path);
+    }
+
+    /** Notes a version of the chain that the heads follow. */
+    public void remember(ChainPosition.Parent version) {
+        storage.addKey(keyOf(Annex.Mark.of(version)));
+        if (storage.countKeys("k", "k" + LAST) > MAX_KNOWN_VERSIONS)
+            pathsAfter("k").limit(1).forEach(oldest -> storage.removeKey("k" + oldest));
+    }
+
+    public boolean knows(Annex.Mark version) {
+        return keyOf(version).equals(storage.ceilingKey(keyOf(version)));
+    }
+
+    public void forgetVersionsAfter(long number) {
+        String first = HEX.toHexDigits(number + 1);
+        pathsAfter("k")
+                .filter(version -> version.compareTo(first) >= 0)
+                .forEach(version -> storage.removeKey("k" + version));
+    }
+
+    private static String keyOf(Annex.Mark version) {
+        return "k" + HEX.toHexDigits(version.number()) + HEX.toHexDigits(version.idPrefix());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fileswarm.agent.sync.table;
+
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.Edit;
+import dev.fileswarm.protocol.content.TreeId;
+import java.util.Collection;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a table has beside its rows.
+ *
+ * @param head the version that the rows' heads are from; null before the first one, and while a checkpoint is being read
+ * @param sending the id of the last change that was sent. Its answer may have been lost
+ * @param delivered the newest version that another member is known to have had all of
+ * @param marker the value of the folder's marker, when this table last renewed it
+ * @param sent the recent deletions of this machine
+ * @param received those of versions that no sync has checked
+ */
+@NullMarked
+public record TableState(
+        @Nullable Head head,
+        @Nullable TreeId sending,
+        long delivered,
+        long marker,
+        Deletions sent,
+        Deletions received) {
+    public static final TableState NEW = new TableState(null, null, 0, 0, Deletions.NONE, Deletions.NONE);
+
+    /** A version, with the sum of its files' sizes and their number. */
+    public record Head(ChainPosition.Parent id, long sizeBytes, long files) {
+        public Head after(ChainPosition.Parent next, Collection<Edit> edits) {
+            return new Head(
+                    next,
+                    sizeBytes + edits.stream().mapToLong(Edit::addedBytes).sum(),
+                    files + edits.stream().mapToLong(Edit::addedFiles).sum());
+        }
+    }
+
+    public TableState at(@Nullable Head next) {
+        return new TableState(next, sending, delivered, marker, sent, received);
+    }
+
+    public TableState aboutToSend(@Nullable TreeId change) {
+        return new TableState(head, change, delivered, marker, sent, received);
+    }
+
+    public TableState deliveredThrough(long version) {
+        return new TableState(head, sending, version, marker, sent, received);
+    }
+
+    public TableState marked(long value) {
+        return new TableState(head, sending, delivered, value, sent, received);
+    }
+
+    public TableState counting(Deletions nextSent, Deletions nextReceived) {
+        return new TableState(head, sending, delivered, marker, nextSent, nextReceived);
+    }
+
+    /** Whether no other member is known to have this base's bytes. */
+    public boolean isUnsent(Base base) {
+        return base.unsent() != null && base.revision().version() > delivered;
+    }
+}
