@@ -1,0 +1,147 @@
+package dev.fileswarm.agent.sync.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.protocol.chain.PathEntry;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A move is a move. */
+class FollowingMovesTest extends TeamFixture {
+    @Test
+    void receivers_rename_and_their_ignored_files_go_along() {
+        team.write(ben, "docs/_build/out");
+        team.settle();
+        List<Long> inodes = List.of(inodeOf(ben, "docs"), inodeOf(ben, "docs/draft"));
+
+        team.move(anna, "docs", "paper");
+        team.settle();
+
+        assertThat(List.of(inodeOf(ben, "paper"), inodeOf(ben, "paper/draft"))).isEqualTo(inodes);
+        assertThat(ben.history).isEmpty();
+        assertThat(folderOf(ben))
+                .isEqualTo(
+                        "paper=folder, paper/_build=folder, paper/_build/out=#4, paper/draft=#1, paper/notes=#2, readme=#3");
+    }
+
+    @Test
+    void a_file_whose_pattern_names_the_former_folder_stays_local_on_every_machine() {
+        Stream.of("a/plan", "a/secret").forEach(path -> team.write(anna, path));
+        team.settle();
+        team.write(ben, "a/secret");
+        team.settle();
+
+        team.move(anna, "a", "b");
+        team.settle();
+
+        assertThat(tag()).contains("b/plan").doesNotContain("secret");
+        for (SimulatedMachine machine : List.of(anna, ben))
+            assertThat(waitingFor(machine, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
+    }
+
+    @Test
+    void unpublished_work_of_a_colleague_follows_the_move() {
+        team.write(ben, "docs/draft");
+        team.write(ben, "docs/new");
+        team.delete(ben, "docs/notes");
+        team.move(anna, "docs", "paper");
+        workAlone(anna);
+
+        assertAllHave("paper=folder, paper/draft=#4, paper/new=#5, readme=#3");
+    }
+
+    @Test
+    void published_work_that_the_mover_has_not_seen_follows_the_move() {
+        team.move(anna, "docs", "paper");
+        team.write(ben, "docs/draft");
+        team.write(ben, "docs/new");
+        workAlone(ben);
+
+        assertAllHave("paper=folder, paper/draft=#4, paper/new=#5, paper/notes=#2, readme=#3");
+    }
+
+    @Test
+    void the_first_of_two_moves_wins() {
+        team.move(anna, "docs", "paper");
+        team.move(ben, "docs", "thesis");
+        workAlone(anna);
+
+        assertAllHave("paper=folder, paper/draft=#1, paper/notes=#2, readme=#3");
+    }
+
+    @Test
+    void a_move_within_a_folder_meets_a_move_of_the_folder() {
+        team.move(anna, "docs/draft", "docs/final");
+        team.move(ben, "docs", "paper");
+        workAlone(anna);
+
+        assertAllHave("paper=folder, paper/final=#1, paper/notes=#2, readme=#3");
+    }
+
+    @Test
+    void the_move_that_would_make_a_cycle_is_dropped() {
+        team.write(anna, "code/main");
+        team.settle();
+        team.move(anna, "docs", "code/docs");
+        team.move(ben, "code", "docs/code");
+        workAlone(anna);
+
+        assertAllHave("code=folder, code/docs=folder, code/docs/draft=#1, code/docs/notes=#2, code/main=#4, readme=#3");
+    }
+
+    @Test
+    void a_move_beats_a_deletion_whichever_is_first() {
+        team.move(anna, "readme", "about");
+        team.delete(anna, "docs/draft");
+        team.delete(ben, "readme");
+        team.move(ben, "docs/draft", "docs/final");
+        workAlone(anna);
+
+        assertAllHave("about=#3, docs=folder, docs/final=#1, docs/notes=#2");
+    }
+
+    @Test
+    void an_editors_backup_is_no_move() {
+        team.move(anna, "readme", "readme.bak");
+        team.write(anna, "readme");
+        team.write(ben, "readme");
+        workAlone(anna);
+
+        assertAllHave(
+                "docs=folder, docs/draft=#1, docs/notes=#2, readme=#4, readme (conflict from ben)=#5, readme.bak=#3");
+    }
+
+    @Test
+    void a_new_folder_with_the_inode_of_a_deleted_one_is_no_move() {
+        long inode = inodeOf(anna, "docs");
+        team.delete(anna, "docs");
+        team.put(anna, "other", PathEntry.FOLDER);
+        assertThat(inodeOf(anna, "other")).isEqualTo(inode);
+        team.write(ben, "docs/new");
+        workAlone(anna);
+
+        assertAllHave("docs=folder, docs/new=#4, other=folder, readme=#3");
+    }
+
+    @Test
+    void the_only_copy_stays_until_a_move_that_cannot_be_repeated_has_its_bytes() {
+        Stream.of("locked/file", "docs/new").forEach(path -> team.write(ben, path));
+        workAlone(ben);
+        ben.kill();
+        team.settle();
+        team.move(anna, "docs", "locked/docs");
+        team.settle();
+        ben.disk.set("locked", SimulatedDisk.Trouble.LOCKED);
+        ben.start();
+        ben.step();
+        ben.history.clear();
+        team.settle();
+        ben.disk.set("locked", SimulatedDisk.Trouble.NONE);
+        waitAMinute();
+
+        assertAllHave(
+                "locked=folder, locked/docs=folder, locked/docs/draft=#1, locked/docs/new=#5, locked/docs/notes=#2, locked/file=#4, readme=#3");
+    }
+}

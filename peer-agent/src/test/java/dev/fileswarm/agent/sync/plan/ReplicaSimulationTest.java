@@ -1,0 +1,61 @@
+package dev.fileswarm.agent.sync.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Runs the real planner through random stories. {@code -Dsync.seed=N} repeats one of them. */
+@org.junit.jupiter.api.Tag("slow")
+class ReplicaSimulationTest {
+    private static final int SEEDS =
+            Integer.getInteger("sync.seeds", Boolean.getBoolean("fileswarm.test.long") ? 200_000 : 2_000);
+
+    @Test
+    void every_write_survives_and_all_members_end_equal() {
+        forEachSeed(seed -> new Story(seed, EnumSet.allOf(Story.Mishap.class), /* hasOneAuthor= */ false), story -> {
+            story.run();
+            story.heal();
+            story.team.assertAllIsWell();
+        });
+    }
+
+    @Test
+    void a_lone_author_gets_no_conflict_and_keeps_the_folder_as_it_was_left() {
+        Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.OUTAGES, Story.Mishap.KILLS, Story.Mishap.LOST_ANSWERS);
+        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ true), story -> {
+            story.run();
+            story.heal();
+            story.team.assertAllIsWell();
+            assertThat(story.team.story().lines())
+                    .noneMatch(line -> line.matches(".*(conflict|anna places|anna renames).*"));
+        });
+    }
+
+    private static void forEachSeed(LongFunction<Story> stories, Consumer<Story> test) {
+        Long only = Long.getLong("sync.seed");
+        List<String> failures = new ArrayList<>();
+        (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only)).forEach(seed -> {
+            Story story = stories.apply(seed);
+            try {
+                test.accept(story);
+            } catch (AssertionError | RuntimeException e) {
+                failures.add(story.team.story() + "\n"
+                        + e.toString().lines().limit(5).collect(Collectors.joining("\n")));
+            }
+        });
+        // The shortest story is the easiest to follow.
+        failures.stream()
+                .min(Comparator.comparingInt(String::length))
+                .ifPresent(story -> fail(failures.size() + " seeds fail, such as " + story));
+    }
+}

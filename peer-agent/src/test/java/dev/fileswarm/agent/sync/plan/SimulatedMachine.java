@@ -1,0 +1,396 @@
+package dev.fileswarm.agent.sync.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.service.artifact.SyncMark;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.agent.sync.table.TableState;
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.Edit;
+import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
+import dev.fileswarm.protocol.rollout.Outcome;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Runs a real {@link Replica} on a simulated disk. Hashing and fetching end only when the test lets them. */
+final class SimulatedMachine implements Folder, Tag, Sources {
+    /** The agent is killed. */
+    private static final class Kill extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Kill() {
+            super(null, null, false, false);
+        }
+    }
+
+    final String name;
+    final SimulatedDisk disk = new SimulatedDisk();
+
+    /** The paths that each content has had. */
+    final Map<ContentId, Set<String>> history = new HashMap<>();
+
+    /** The contents that its user has replaced or deleted. */
+    final Set<ContentId> discarded = new HashSet<>();
+
+    MemoryStorage storage = new MemoryStorage();
+    boolean isWriter;
+    boolean isGone;
+
+    /** How many calls are left until the agent is killed, or until an answer of the tracker is lost; negative for never. */
+    int callsToKill = -1;
+
+    int changesToLose = -1;
+
+    /** Null while the agent does not run. */
+    Replica replica;
+
+    PathTable table;
+
+    private final SimulatedTeam team;
+    private final Map<String, PathRow> reads = new LinkedHashMap<>();
+    private final Set<ContentId> cache = new HashSet<>();
+    private final Map<ContentId, Supply> supplies = new LinkedHashMap<>();
+    private boolean hasWaitedAMinute;
+    private boolean isHeldUp;
+    private boolean isChanged;
+
+    SimulatedMachine(SimulatedTeam team, String name, boolean isWriter) {
+        this.team = team;
+        this.name = name;
+        this.isWriter = isWriter;
+    }
+
+    boolean isRunning() {
+        return replica != null;
+    }
+
+    void start() {
+        if (isRunning() || isGone) return;
+        table = new PathTable(storage);
+        replica = new Replica(new Member(name, table, this, this, this, team.limits, () -> team.now), role());
+    }
+
+    void kill() {
+        storage.crash();
+        replica = null;
+        reads.clear();
+        supplies.values().removeIf(supply -> supply != Supply.READY);
+        callsToKill = -1;
+        hasWaitedAMinute = false;
+    }
+
+    void holdUp(boolean is) {
+        isHeldUp = is;
+    }
+
+    private Replica.Role role() {
+        if (!isWriter) return Replica.Role.READER;
+        return isHeldUp ? Replica.Role.HELD_UP_WRITER : Replica.Role.WRITER;
+    }
+
+    /** Tells the replica of all that has happened, and returns whether there was anything. */
+    boolean catchUp() {
+        boolean hasNews = hearEvents();
+        hasNews |= finishReads();
+        hasNews |= finishFetches();
+        hasNews |= hearOfOthers();
+        return hasNews;
+    }
+
+    /** Catches up and takes a step, and returns whether either had anything to do. */
+    boolean work() {
+        boolean hasNews = catchUp();
+        return step() || hasNews;
+    }
+
+    boolean hearEvents() {
+        List<String> paths = List.copyOf(disk.events);
+        disk.events.clear();
+        if (paths.contains(ScanOptions.IGNORE_FILE)) replica.lookAtAll();
+        replica.look(paths);
+        return !paths.isEmpty();
+    }
+
+    boolean finishReads() {
+        List<PathRow> asked = List.copyOf(reads.values());
+        reads.clear();
+        for (PathRow row : asked) {
+            SimulatedDisk.Node node = disk.nodes.get(row.path());
+            boolean isSame = node != null && node.identity().equals(row.disk().identity());
+            replica.hashed(row, isSame ? Local.of(node.entry(), node.identity()) : Local.UNSEEN);
+            // Half of the files are too large for the cache.
+            if (isSame
+                    && node.entry() instanceof PathEntry.File file
+                    && file.content().sizeBytes() % 2 == 0) cache.add(file.content());
+        }
+        return !asked.isEmpty();
+    }
+
+    boolean finishFetches() {
+        supplies.keySet().removeIf(content -> table.wanting(content).findAny().isEmpty());
+        boolean hasChanged = false;
+        for (ContentId content : List.copyOf(supplies.keySet())) {
+            Supply former = supplies.get(content);
+            Supply next = former == Supply.READY || isObtainable(content)
+                    ? Supply.READY
+                    : former == Supply.GONE ? former : Supply.NO_SOURCE;
+            if (next == former) continue;
+            supplies.put(content, next);
+            replica.supplyChanged(content);
+            hasChanged = true;
+        }
+        return hasChanged;
+    }
+
+    private boolean isObtainable(ContentId content) {
+        return history.containsKey(content) || team.running().anyMatch(machine -> machine.serves(content));
+    }
+
+    private boolean serves(ContentId content) {
+        return cache.contains(content)
+                || table.holding(content).anyMatch(row -> {
+                    SimulatedDisk.Node node = disk.nodes.get(row.path());
+                    return node != null && node.identity().equals(row.disk().identity());
+                });
+    }
+
+    boolean hearOfOthers() {
+        replica.become(role());
+        team.running()
+                .filter(other -> !other.equals(this) && other.hasAll())
+                .forEach(other -> replica.delivered(other.table.state().head().id()));
+        TableState.Head known = table.state().head();
+        boolean isBehind = known == null
+                || !known.id().equals(team.tracker.head().version().id());
+        if (isBehind) replica.tagMayHaveMoved();
+        return isBehind;
+    }
+
+    boolean hasAll() {
+        return table.state().head() != null && table.below("").allMatch(row -> row.wanted() == null);
+    }
+
+    void passMinute() {
+        finishFetches();
+        hasWaitedAMinute = true;
+        supplies.replaceAll((_, supply) -> supply == Supply.NO_SOURCE ? Supply.GONE : supply);
+        retryAll();
+    }
+
+    void retryAll() {
+        Stream.of(Obstacle.Reason.values()).forEach(replica::retry);
+    }
+
+    void forgetHome(MemoryStorage restored) {
+        kill();
+        storage = restored;
+        history.clear();
+        cache.clear();
+        supplies.clear();
+    }
+
+    /** Returns whether there was anything to do. */
+    boolean step() {
+        try {
+            if (!replica.hasWork()) {
+                if (isChanged) replica.checkpoint();
+                isChanged = false;
+                return false;
+            }
+            isChanged = true;
+            replica.become(role());
+            replica.step();
+        } catch (Kill e) {
+            team.log(name + " is killed");
+            kill();
+        } catch (IOException e) {
+            team.log(name + ": " + e.getMessage());
+        } catch (AgentException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+        return true;
+    }
+
+    private void mayBeKilled() {
+        if (callsToKill-- == 0) throw new Kill();
+    }
+
+    @Override
+    public Local examine(PathRow row) {
+        SimulatedDisk.Node node = disk.nodes.get(row.path());
+        if (node == null) return Local.ABSENT;
+        if (!row.isTracked() && disk.isIgnored(row.path())) {
+            disk.contents(row.path()).forEach(content -> team.sawIgnored(this, content));
+            return Local.blocked(Obstacle.Reason.IGNORED.alone(), node.isFolder(), node.identity());
+        }
+        return switch (node.trouble()) {
+            case UNREADABLE -> Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), node.identity());
+            case UNFINISHED -> Local.blocked(Obstacle.Reason.UNFINISHED.alone(), node.isFolder(), node.identity());
+            case NONE, LOCKED -> {
+                if (!(node.entry() instanceof PathEntry.File)) yield Local.of(node.entry(), node.identity());
+                yield row.disk().entry() != null && row.disk().identity().equals(node.identity())
+                        ? row.disk()
+                        : Local.unread(node.identity());
+            }
+        };
+    }
+
+    @Override
+    public Collection<String> list(String path) {
+        return disk.nodes.keySet().stream()
+                .filter(inner -> TreePaths.parent(inner).equals(path))
+                .map(TreePaths::name)
+                .toList();
+    }
+
+    @Override
+    public void read(PathRow row) {
+        reads.put(row.path(), row);
+    }
+
+    @Override
+    public List<Outcome> place(List<Placement> placements) {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Placement placement : placements) {
+            mayBeKilled();
+            outcomes.add(place(placement.row(), placement.next()));
+        }
+        mayBeKilled();
+        return outcomes;
+    }
+
+    private Outcome place(PathRow row, PathEntry next) {
+        Optional<Outcome> refusal = refusalOf(row).or(() -> refusalBelow(TreePaths.parent(row.path())));
+        if (refusal.isPresent()) return refusal.get();
+        SimulatedDisk.Node former = disk.nodes.get(row.path());
+        if (former != null && !former.isFolder() && former.trouble() == SimulatedDisk.Trouble.LOCKED)
+            return new Outcome.Failed(Obstacle.Reason.OPEN.alone());
+        if (disk.subtree(row.path()).size() > 1)
+            return list(row.path()).stream()
+                            .allMatch(inner ->
+                                    table.get(row.path() + "/" + inner).disk().exists())
+                    ? new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone())
+                    : new Outcome.Stale();
+        if (next instanceof PathEntry.File file)
+            assertThat(supplies.get(file.content())).isEqualTo(Supply.READY);
+
+        team.log("  " + name + " places " + row.path() + " = " + SimulatedTeam.describe(next));
+        disk.contents(row.path())
+                .forEach(content ->
+                        history.computeIfAbsent(content, _ -> new HashSet<>()).add(row.path()));
+        disk.delete(row.path());
+        return new Outcome.Done(
+                next == null
+                        ? Local.ABSENT
+                        : Local.of(next, disk.write(row.path(), next).identity()));
+    }
+
+    private Optional<Outcome> refusalOf(PathRow row) {
+        SimulatedDisk.Node node = disk.nodes.get(row.path());
+        boolean isExpected = node == null
+                ? !row.disk().exists()
+                : Local.of(node.entry(), node.identity())
+                        .identity()
+                        .equals(row.disk().identity());
+        return isExpected ? Optional.empty() : Optional.of(new Outcome.Stale());
+    }
+
+    private Optional<Outcome> refusalBelow(String folder) {
+        if (!disk.isFolder(folder)) return Optional.of(new Outcome.Stale());
+        boolean isWritable = folder.isEmpty() || disk.nodes.get(folder).trouble() == SimulatedDisk.Trouble.NONE;
+        return isWritable ? Optional.empty() : Optional.of(new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone()));
+    }
+
+    @Override
+    public Outcome rename(PathRow from, String to) {
+        mayBeKilled();
+        Optional<Outcome> refusal = refusalOf(from)
+                .or(() -> refusalOf(PathRow.empty(to)))
+                .or(() -> refusalBelow(TreePaths.parent(from.path())))
+                .or(() -> refusalBelow(TreePaths.parent(to)));
+        if (refusal.isPresent()) return refusal.get();
+        team.log("  " + name + " renames " + from.path() + " to " + to);
+        disk.move(from.path(), to);
+        mayBeKilled();
+        return new Outcome.Done(
+                from.disk().entry() == null
+                        ? Local.UNSEEN
+                        : Local.of(from.disk().entry(), disk.nodes.get(to).identity()));
+    }
+
+    @Override
+    public long readMarker() {
+        return disk.marker;
+    }
+
+    @Override
+    public long renewMarker() {
+        disk.marker = disk.tick();
+        return disk.marker;
+    }
+
+    @Override
+    public void read(PathTable known, Reader reader) throws IOException, InterruptedException {
+        mayBeKilled();
+        if (team.isTrackerAway) throw new IOException("the tracker is away");
+        team.tracker.read(known, reader, team::skipped);
+    }
+
+    @Override
+    public Optional<ChainPosition.Parent> publish(
+            TableState.Head parent, List<Edit> edits, SyncMark mark, Consumer<TreeId> beforeSending)
+            throws IOException {
+        assertThat(isWriter).isTrue();
+        ChainPosition.Parent id = team.tracker.nextId();
+        beforeSending.accept(id.tree());
+        mayBeKilled();
+        if (team.isTrackerAway) throw new IOException("the tracker is away");
+        if (!team.tracker.head().version().id().equals(parent.id())) return Optional.empty();
+        team.publish(new Version(id, name, mark, false, edits));
+        mayBeKilled();
+        if (changesToLose-- == 0) throw new IOException("the answer is lost");
+        return Optional.of(id);
+    }
+
+    @Override
+    public Supply want(ContentId content) {
+        return supplies.computeIfAbsent(content, _ -> Supply.COMING);
+    }
+
+    @Override
+    public boolean isLost(ContentId content) {
+        return hasWaitedAMinute && !serves(content);
+    }
+
+    @Override
+    public boolean isAbsent(String author) {
+        return team.machines.stream()
+                .filter(machine -> machine.isWriter)
+                .noneMatch(machine -> author.isEmpty() ? !machine.isRunning() : machine.name.equals(author));
+    }
+
+    @Override
+    public boolean isFormer(String path, ContentId content) {
+        return history.getOrDefault(content, Set.of()).contains(path);
+    }
+}
