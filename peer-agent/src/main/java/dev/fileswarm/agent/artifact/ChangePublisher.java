@@ -58,26 +58,18 @@ record ChangePublisher(TrackerClient tracker, Signatures signatures, VersionHist
 
     private SignedTag sign(
             WriteAccess artifact, Reference.Tag tag, ChangeDraft draft, TreeId id, ArtifactClient.Sequence used) {
-        // What this machine has seen counts too: a tracker restored from a backup has forgotten the newest numbers.
-        long knownNumber = history.highestNumber(artifact.owner(), artifact.ownerKey(), artifact.name());
         long knownCounter = history.find(artifact.owner(), artifact.ownerKey(), artifact.name(), tag)
                 .map(VersionHistory.Entry::counter)
                 .orElse(0L);
         Instant now = tracker.clock().now().truncatedTo(ChronoUnit.MILLIS);
-        SignedVersion version = new SignedVersion(
-                artifact.owner(),
-                artifact.ownerKey(),
-                artifact.name(),
-                Math.max(used.lastNumber(), knownNumber) + 1,
-                id,
-                id.standInForBody(draft.size()),
-                draft.size(),
-                draft.files(),
-                now,
-                draft.message(),
-                artifact.attributed(draft.attributes()),
-                "",
-                0);
+        SignedVersion version = new VersionDraft(
+                        id,
+                        id.standInForBody(draft.size()),
+                        draft.size(),
+                        draft.files(),
+                        draft.message(),
+                        draft.attributes())
+                .numberedAfter(used.lastNumber(), artifact, history, now);
         long counter = history.reserveCounter(
                 artifact.owner(),
                 artifact.name(),

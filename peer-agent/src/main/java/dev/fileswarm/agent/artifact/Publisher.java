@@ -277,23 +277,7 @@ final class Publisher {
         }
 
         private SignedVersion signVersion(VersionDraft draft) {
-            // The local history counts too: a tracker restored from a backup has forgotten the newest numbers.
-            long known = history.highestNumber(artifact.owner(), artifact.ownerKey(), artifact.name());
-            SignedVersion version = new SignedVersion(
-                    artifact.owner(),
-                    artifact.ownerKey(),
-                    artifact.name(),
-                    Math.max(sequence.lastNumber(), known) + 1,
-                    draft.tree(),
-                    draft.body(),
-                    draft.size(),
-                    draft.files(),
-                    now,
-                    draft.message(),
-                    artifact.attributed(draft.attributes()),
-                    "",
-                    0);
-            return signatures.sign(version, artifact.key());
+            return signatures.sign(draft.numberedAfter(sequence.lastNumber(), artifact, history, now), artifact.key());
         }
     }
 

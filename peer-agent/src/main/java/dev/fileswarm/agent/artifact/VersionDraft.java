@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -31,6 +32,26 @@ public record VersionDraft(
                 .toAttribute()
                 .ifPresent(value -> extended.put(TreeRequest.BASE_ATTRIBUTE, value));
         return new VersionDraft(tree, body, size, files, message, extended);
+    }
+
+    /** The unsigned version that follows the tracker's last number. */
+    SignedVersion numberedAfter(long lastNumber, WriteAccess artifact, VersionHistory history, Instant now) {
+        // The local history counts too: a tracker restored from a backup has forgotten the newest numbers.
+        long known = history.highestNumber(artifact.owner(), artifact.ownerKey(), artifact.name());
+        return new SignedVersion(
+                artifact.owner(),
+                artifact.ownerKey(),
+                artifact.name(),
+                Math.max(lastNumber, known) + 1,
+                tree,
+                body,
+                size,
+                files,
+                now,
+                message,
+                artifact.attributed(attributes),
+                "",
+                0);
     }
 
     boolean matches(SignedVersion version) {
