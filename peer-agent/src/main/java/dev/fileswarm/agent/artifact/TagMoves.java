@@ -128,7 +128,7 @@ public final class TagMoves {
     /**
      * The version that a tag points to.
      *
-     * @param isValid false if its signer is no writer, or if this machine knows a later move. A writer can still build on it
+     * @param isValid false if the signer is not a writer, or if this machine knows a later move. An invalid head can still be a parent
      */
     public record Head(ArtifactVersion version, long counter, boolean isValid) {}
 

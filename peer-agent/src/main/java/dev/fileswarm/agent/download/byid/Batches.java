@@ -114,7 +114,7 @@ final class Batches<P> {
         stateOf(peer).lacking.set(fromFile, toFile);
     }
 
-    /** The files that nobody has been asked for. */
+    /** The files that are not in any running request. */
     int[] pending() {
         return pending.stream().toArray();
     }
@@ -127,7 +127,7 @@ final class Batches<P> {
                 .toArray();
     }
 
-    /** Whether no batch is under way, and no peer may have another file. */
+    /** Whether all requests have ended, and every peer lacks every pending file. */
     boolean isExhausted() {
         return owedBatches == 0
                 && peers.values().stream().allMatch(state -> pending.stream().allMatch(state.lacking::get));

@@ -61,7 +61,7 @@ public final class FileFetch implements AutoCloseable {
     private final FileSwarm swarm;
     private final FileHashes hashes;
 
-    /** The latest progress of each large file that is under way. */
+    /** The latest progress of each running download of a large file. */
     private final Map<PartFile, AgentEvent.Progress> running = new ConcurrentHashMap<>();
 
     private final AtomicReference<DownloadSummary> ofLargeFiles = new AtomicReference<>(DownloadSummary.NOTHING);
@@ -193,12 +193,12 @@ public final class FileFetch implements AutoCloseable {
         return false;
     }
 
-    /** What has crossed the network so far, without the large files that are under way. */
+    /** The traffic so far, without the running downloads of large files. */
     public DownloadSummary summary() {
         return swarm.summary().after(Objects.requireNonNull(ofLargeFiles.get()));
     }
 
-    /** The progress of the large files that are under way. */
+    /** The progress of the running downloads of large files. */
     public List<AgentEvent.Progress> underWay() {
         return List.copyOf(running.values());
     }

@@ -49,7 +49,7 @@ public final class Transfers {
     private final ContentQueue queue = new ContentQueue();
 
     /**
-     * The way to a content that is a file of an artifact, and that nobody announces.
+     * Finds the holders of a file by id. Machines announce the file's artifact, and not the file itself.
      *
      * @param artifact the id of that artifact's files
      * @param announced what the machines announce that may hold the file
