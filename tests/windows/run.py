@@ -229,7 +229,7 @@ class WindowsTest(unittest.TestCase):
 
         # Only Ben's own history can have the former text.
         self.anna.run("stop")
-        self.ben.run("get", "ann/paper:v1/draft.md", "-o", there / "draft.md", "--force")
+        self.ben.run("get", "ann/paper:v2/draft.md", "-o", there / "draft.md", "--force")
         self.assertEqual("draft.md", (there / "draft.md").read_text())
         self.anna.run("sync", here)
         self.await_text(here / "draft.md", "draft.md")
@@ -273,8 +273,8 @@ class WindowsTest(unittest.TestCase):
             self.assertEqual("1", (there / "open.txt").read_text())
         self.await_text(there / "open.txt", "2")
         self.ben.run("sync", there, "ann/minutes", "--wait")
-        self.assertEqual(["open.txt"], os.listdir(there))
         self.ben.run("withdraw", there)
+        self.assertEqual(["open.txt"], os.listdir(there))
         self.anna.run("withdraw", here)
 
     def test_read_only_files_and_folders_are_updated(self) -> None:

@@ -25,7 +25,7 @@ class DiskErrorsArchitectureTest {
                                 "JobWorker JobManager",
                                 "keep the problem of a download, and of each one that is added or cancelled"),
                         entry(
-                                "WatchedFolder SyncReceiver Reasons",
+                                "WatchedFolder SyncReport Reasons",
                                 "report the status of a watch, a sync or a subscription"),
                         entry("MirrorException", "answers the mirror's clients"),
                         entry("TargetWorkingCopy", "reports a conflict with the user's files as an existing file"),

@@ -19,8 +19,8 @@ class DurableWritesArchitectureTest {
                 Map.ofEntries(
                         entry("DurableFiles", "owns the rule"),
                         entry(
-                                "Placement TreePlacement Displacement Settlement ConflictSettler StagedTree StagingFolder"
-                                        + " DropFolder KeptVersions DemoModel",
+                                "Placement TreePlacement Displacement Settlement ConflictSettler StagingFolder"
+                                        + " DiskFolder DropFolder KeptVersions DemoModel",
                                 "move users' data files, often without replacing one"),
                         entry("PushCache", "moves a cache"),
                         entry("IdentityFile", "must not replace the key of a faster process")));
@@ -90,7 +90,7 @@ class DurableWritesArchitectureTest {
                                 "lie on the path of a save or a rollout, which syncs only the steps that need it"),
                         entry("UnitFiles", "syncs the folder after it has set the file's mode"),
                         entry(
-                                "Intake Push Restorer SnapshotWriter Subtrees TreePlacement Displacement",
+                                "DiskFolder Intake Push Restorer SnapshotWriter Subtrees SyncFetches TreePlacement Displacement",
                                 "move content"),
                         entry(
                                 "ArtifactReader ChainIndexes ContentFolder FileHashes PartFile StagingFolder TableFile UntouchedFiles",

@@ -53,7 +53,8 @@ public final class Changes {
         return readBack(artifact, newest, FIRST_PAGE, visitor);
     }
 
-    private ChainPosition readBack(ArtifactId artifact, ChainPosition.Parent newest, int firstPage, Visitor visitor)
+    /** The same for a caller that expects to need this many changes. */
+    public ChainPosition readBack(ArtifactId artifact, ChainPosition.Parent newest, int firstPage, Visitor visitor)
             throws AgentException, IOException {
         return calls.explaining(artifact.latest(), () -> {
             ChainPosition.Parent wanted = newest;

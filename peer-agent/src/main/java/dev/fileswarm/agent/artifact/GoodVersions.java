@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -79,18 +78,7 @@ final class GoodVersions {
     Reference.Version rollbackTarget(SignedTag current, boolean further) throws AgentException, IOException {
         TagHistory history = history(current);
         List<TagHistory.GoodVersion> candidates = further ? history.furtherTargets() : history.rollbackTargets();
-        return firstValid(current, withoutSkipped(candidates, ArtifactVersion.of(current.version())))
-                .orElseThrow(() -> noTarget(current, history, further));
-    }
-
-    /** A version that a sync has gone past is no earlier state of the folder: the other machines have never had it. */
-    private static List<TagHistory.GoodVersion> withoutSkipped(
-            List<TagHistory.GoodVersion> candidates, ArtifactVersion current) {
-        if (SyncMark.in(current.attributes()) == SyncMark.NONE) return candidates;
-        Lineage included = Lineage.of(current);
-        return candidates.stream()
-                .filter(candidate -> included.contains(candidate.number()))
-                .toList();
+        return firstValid(current, candidates).orElseThrow(() -> noTarget(current, history, further));
     }
 
     /** The versions whose trees the tag has left by a rollback, and has not had since. They are unverified, and among the newest. */
@@ -112,11 +100,6 @@ final class GoodVersions {
                 rolledBack.add(ArtifactVersion.of(version));
         }
         return rolledBack;
-    }
-
-    /** The versions that rollbacks up to this move have undone. */
-    Lineage undoneBy(SignedTag current, Ahead ahead) throws TrackerException {
-        return Lineage.ofNumbers(history(current, ahead).undoneVersions());
     }
 
     /** Whether the move's rollout has steps of its strategy left, or is halted. */

@@ -154,20 +154,13 @@ final class Publisher {
                 return new PublishedVersion(
                         change.version(), false, change.moved(), change.counter(), change.superseded());
             }
-            SignedTag move = signMove(signVersion(withUndone(draft)));
+            SignedTag move = signMove(signVersion(draft));
             Long superseded = supersededBy(move.version());
             listener.sending(ArtifactVersion.of(move.version()));
             tracker.publish(move);
             history.record(move);
             return new PublishedVersion(
                     ArtifactVersion.of(move.version()).withoutCopyCount(), true, true, move.counter(), superseded);
-        }
-
-        /** A machine that was offline with an undone version would otherwise take that for skipped, and bring its changes back. */
-        private VersionDraft withUndone(VersionDraft draft) throws IOException {
-            return draft.isOfSync() && current.isPresent()
-                    ? draft.including(goodVersions.undoneBy(current.get(), ahead))
-                    : draft;
         }
 
         TagChange point(SignedVersion version) throws IOException {
@@ -202,14 +195,12 @@ final class Publisher {
             return strategy == null || strategy.isThatOf(move.attributes()) || phases.of(move) == Phase.RELEASED;
         }
 
-        /** The version that a push reuses: the tag's own, else the newest, else another tagged one. A sync would take a move to those for a rollback. */
+        /** The version that a push reuses: the tag's own, else the newest, else another tagged one.  */
         private Optional<SignedVersion> reusable(VersionDraft draft) throws IOException {
             List<SignedVersion> candidates = new ArrayList<>();
             current.ifPresent(move -> candidates.add(move.version()));
-            if (!draft.isOfSync()) {
-                candidates.addAll(newest());
-                tags.forEach(move -> candidates.add(move.version()));
-            }
+            candidates.addAll(newest());
+            tags.forEach(move -> candidates.add(move.version()));
             for (SignedVersion version : candidates) {
                 if (draft.matches(version) && isValid(version)) return Optional.of(version);
             }

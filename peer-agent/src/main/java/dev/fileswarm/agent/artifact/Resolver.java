@@ -184,7 +184,10 @@ final class Resolver {
                         new Reference(owner, reference.name(), new Reference.Version(version.number())), version);
                 versions.add(version);
             } catch (AgentException e) {
-                if (!e.is(ErrorCode.NOT_A_WRITER)) throw e;
+                // A sync merges the two chains that a restored tracker leaves, and they may share numbers.
+                boolean isOfOtherChain =
+                        e.is(ErrorCode.VERSION_CHANGED) && version.tree().isChange();
+                if (!isOfOtherChain && !e.is(ErrorCode.NOT_A_WRITER)) throw e;
             }
         }
         return versions;

@@ -128,9 +128,10 @@ public final class TagMoves {
     /**
      * The version that a tag points to.
      *
-     * @param isValid false if the signer is not a writer, or if this machine knows a later move. An invalid head can still be a parent
+     * @param isValid false if the signer is not a writer, or if it is restored. An invalid head can still be a parent
+     * @param isRestored whether this machine knows a later move, or another version of that number, as after a restore of the tracker
      */
-    public record Head(ArtifactVersion version, long counter, boolean isValid) {}
+    public record Head(ArtifactVersion version, long counter, boolean isValid, boolean isRestored) {}
 
     public Head head(PushTarget target) throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
@@ -138,10 +139,15 @@ public final class TagMoves {
             SignedTag move = tracker.artifacts().tag(calls.ownerOf(reference), reference.name(), target.tag());
             try {
                 resolver.accept(reference, move);
-                return new Head(ArtifactVersion.of(move.version()), move.counter(), true);
+                return new Head(
+                        ArtifactVersion.of(move.version()),
+                        move.counter(),
+                        /* isValid= */ true,
+                        /* isRestored= */ false);
             } catch (AgentException e) {
-                if (!e.is(ErrorCode.NOT_A_WRITER) && !e.is(ErrorCode.TAG_REPLAYED)) throw e;
-                return new Head(ArtifactVersion.of(move.version()), move.counter(), false);
+                boolean isRestored = e.is(ErrorCode.TAG_REPLAYED) || e.is(ErrorCode.VERSION_CHANGED);
+                if (!isRestored && !e.is(ErrorCode.NOT_A_WRITER)) throw e;
+                return new Head(ArtifactVersion.of(move.version()), move.counter(), /* isValid= */ false, isRestored);
             }
         });
     }

@@ -1,12 +1,10 @@
 package dev.fileswarm.agent.artifact;
 
-import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -18,21 +16,6 @@ import java.util.Map;
  */
 public record VersionDraft(
         TreeId tree, ContentId body, long size, long files, String message, Map<String, String> attributes) {
-
-    /** Whether the version comes from a synced folder. */
-    boolean isOfSync() {
-        return SyncMark.in(attributes) != SyncMark.NONE;
-    }
-
-    /** The same draft, with more versions in its lineage. */
-    VersionDraft including(Lineage versions) {
-        Map<String, String> extended = new HashMap<>(attributes);
-        Lineage.parse(attributes.get(TreeRequest.BASE_ATTRIBUTE))
-                .union(versions)
-                .toAttribute()
-                .ifPresent(value -> extended.put(TreeRequest.BASE_ATTRIBUTE, value));
-        return new VersionDraft(tree, body, size, files, message, extended);
-    }
 
     /** The unsigned version that follows the tracker's last number. */
     SignedVersion numberedAfter(long lastNumber, WriteAccess artifact, VersionHistory history, Instant now) {

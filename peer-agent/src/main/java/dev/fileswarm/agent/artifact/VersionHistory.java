@@ -284,8 +284,12 @@ final class VersionHistory {
 
     /** The highest version number on record, removed versions included; 0 for none. */
     long highestNumber(PeerName owner, PeerKey key, ArtifactName name) {
-        return catalogue.values(prefix(owner, key, name)).values().stream()
-                .mapToLong(json -> parse(json).version().number())
+        String prefix = prefix(owner, key, name);
+        return catalogue.values(prefix).entrySet().stream()
+                .mapToLong(entry -> Reference.parseSelector(entry.getKey().substring(prefix.length()))
+                                instanceof Reference.Version version
+                        ? version.number()
+                        : parse(entry.getValue()).version().number())
                 .max()
                 .orElse(0);
     }

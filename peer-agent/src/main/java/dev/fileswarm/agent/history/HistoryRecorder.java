@@ -28,7 +28,6 @@ import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.push.PushHistory;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -80,14 +79,12 @@ public record HistoryRecorder(
     /**
      * An existing target that is about to change.
      *
-     * @param number that of the version which it gets; 0 if that is unknown
      * @param index the view of the tree that the target stands for
      * @param base null if the target is no working copy
      * @param isKept false for a subscription's version, whose files history does not want
      */
     public record Update(
             ArtifactId artifact,
-            long number,
             boolean isPrivate,
             TreeIndex index,
             UpdatePlan plan,
@@ -128,8 +125,7 @@ public record HistoryRecorder(
                         update.isPrivate() || (base != null && base.hasPrivateFiles()),
                         destination.force(),
                         Objects.requireNonNullElse(destination.conflictLabel(), machine.value()),
-                        destination.automatic() == SyncRole.WRITER,
-                        destination.runsByItself() && update.number() < version));
+                        /* sharesCopies= */ false));
         return new Supersession(update, journal, settlementOf(journal, modes), listener);
     }
 

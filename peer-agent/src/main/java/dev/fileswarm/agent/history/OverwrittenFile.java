@@ -93,8 +93,7 @@ public final class OverwrittenFile implements Closeable {
                 /* isPrivate= */ false,
                 /* force= */ true,
                 history.machine().value(),
-                /* sharesCopies= */ false,
-                /* isRollback= */ false);
+                /* sharesCopies= */ false);
         try {
             return history.journals().begin(RealPaths.of(target), /* isSingleFile= */ true, terms);
         } catch (InterruptedException e) {

@@ -155,8 +155,6 @@ final class Settlement {
             boolean isPrecaution = hasWriter == Answer.UNKNOWN && found.hasContentOf(pair.former());
             if (hasWriter != Answer.NO || found.isFolder() || !found.hasContentOf(pair.next()))
                 nameAsConflict(path, slot, journal.terms().sharesCopies() && !isPrecaution);
-        } else if (isFile && journal.terms().isRollback() && intake == null) {
-            if (!found.hasContentOf(pair.next())) nameAsConflict(path, slot, /* isShared= */ false);
         } else if (isFile) {
             keep(found, slot, /* isIdle= */ hasWriter == Answer.NO);
         }

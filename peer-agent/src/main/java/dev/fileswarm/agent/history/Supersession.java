@@ -36,8 +36,7 @@ public final class Supersession implements Closeable {
     Supersession(HistoryRecorder.Update update, Journal journal, Settlement settlement, AgentListener listener) {
         this.update = update;
         this.journal = journal;
-        this.displacement =
-                new Displacement(journal, /* mayVacate= */ update.destination().runsByItself());
+        this.displacement = new Displacement(journal, /* mayVacate= */ false);
         this.settlement = settlement;
         this.listener = listener;
     }

@@ -114,7 +114,10 @@ public record ChainWriter(Artifacts artifacts, ChainReader reader) {
             isOwnPart = published.isPresent();
             head = isOwnPart
                     ? new TagMoves.Head(
-                            published.get().version(), published.get().counter(), true)
+                            published.get().version(),
+                            published.get().counter(),
+                            /* isValid= */ true,
+                            /* isRestored= */ false)
                     : artifacts.moves().head(target);
         }
         throw ErrorCode.NOT_CURRENT.exception(

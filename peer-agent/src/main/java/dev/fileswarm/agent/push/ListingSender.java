@@ -198,10 +198,15 @@ public final class ListingSender implements AutoCloseable {
 
     private static byte[] pack(SharedTree tree) throws IOException {
         try (TreeIndex index = indexOf(tree)) {
-            return ListingFormat.pack(StreamSupport.stream(index.files().spliterator(), false)
-                    .map(file -> new ListedFile(file.path(), file.sizeBytes()))
-                    .iterator());
+            return pack(index);
         }
+    }
+
+    /** The listing of a tree's files. */
+    public static byte[] pack(TreeIndex index) {
+        return ListingFormat.pack(StreamSupport.stream(index.files().spliterator(), false)
+                .map(file -> new ListedFile(file.path(), file.sizeBytes()))
+                .iterator());
     }
 
     @Override

@@ -93,7 +93,6 @@ final class Push implements AutoCloseable {
     /** The copy as it is served if the tracker has taken the last request; null while the tag has certainly not moved. */
     private @Nullable ServedCopy pending;
 
-    private boolean isScanned;
     private boolean isServed;
     private CacheCoverage cached = CacheCoverage.NONE;
 
@@ -119,7 +118,7 @@ final class Push implements AutoCloseable {
         this.supervisor = supervisor;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
-        this.previous = supervisor.keptScan() == null ? previousScan(trees, source) : supervisor.keptScan();
+        this.previous = previousScan(trees, source);
         this.folder = trees.createFolder(salt.isPresent());
         this.flush = new SnapshotFlush(folder);
         this.patch = new PushPatch(formerVersions, request, salt, folder, progress);
@@ -148,15 +147,13 @@ final class Push implements AutoCloseable {
         if (isDryRun) return TreeScanner.scan(source, screened, folder.metadata(), previous, progress);
         ScanOptions options = chain == null ? screened.withObserver(patch) : screened;
         if (request.options().snapshot() && !takesSource()) return scanWithSnapshot(options);
-        ScanResult scan = TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
-        isScanned = true;
-        return scan;
+        return TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
     }
 
     /** Completes the copy's metadata durably, because subscribers look for a source as soon as the tag moves. */
     void store(ScanResult scan) throws IOException, InterruptedException {
         folder.writeManifest(scan.manifest());
-        folder.metadata().writeDeferral(supervisor.deferral());
+
         if (chain == null) patchName = patch.finish();
         if (takesSource() && scan.summary().isSingleFile()) linkToSnapshot();
         if (chain == null && !request.options().snapshot() && previous != null && scan.cuts() != null)
@@ -176,7 +173,7 @@ final class Push implements AutoCloseable {
     PublishedVersion publish(
             ScanResult scan, PushReview review, TagMoves moves, TagMoves.@Nullable Permit permit, Optional<String> salt)
             throws AgentException, IOException, InterruptedException {
-        Map<String, String> attributes = attributes(cutsOf(scan), review.base().union(supervisor.carried()), salt);
+        Map<String, String> attributes = attributes(cutsOf(scan), review.base(), salt);
         PublishListener listener = new PublishListener() {
             @Override
             public void replacing(ArtifactVersion current) throws AgentException, IOException {
@@ -312,7 +309,7 @@ final class Push implements AutoCloseable {
                         .orElse(null));
     }
 
-    /** Deletes the copy of a failed push, unless the tracker may have its version, or the supervisor wants its scan. */
+    /** Deletes the copy of a failed push, unless the tracker may have its version. */
     @Override
     public void close() throws IOException {
         try {
@@ -320,7 +317,7 @@ final class Push implements AutoCloseable {
         } finally {
             if (!isServed) {
                 if (pending != null) trees.pending().keepOrDelete(folder);
-                else if (!isScanned || !supervisor.keepScan(folder)) folder.delete();
+                else folder.delete();
             }
         }
     }

@@ -1,13 +1,9 @@
 package dev.fileswarm.agent.push;
 
-import dev.fileswarm.agent.artifact.Lineage;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.folder.served.ServedCopy;
-import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -38,21 +34,6 @@ public interface PushSupervisor {
     /** Comes first, before the folder is read. */
     default void examineTag(CurrentVersion tag) throws AgentException, IOException, InterruptedException {}
 
-    /** The scan of an earlier attempt, whose hashes are newer than those of any version. */
-    default @Nullable TreeMetadata keptScan() {
-        return null;
-    }
-
-    /** Is offered the finished scan of a push that has failed, and returns whether it takes over the folder. */
-    default boolean keepScan(ServedCopyFolder scan) {
-        return false;
-    }
-
-    /** The paths at which the screen of {@link #prepare} takes the entries of a version that the folder still lacks. */
-    default Deferral deferral() {
-        return Deferral.NONE;
-    }
-
     default ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
             throws AgentException {
         return options;
@@ -61,16 +42,6 @@ public interface PushSupervisor {
     /** Adds its findings about the finished scan, and about the differences between the folder and its base. */
     default void review(ScanSummary scan, Supplier<Stream<EntryPair>> changes, Review review)
             throws AgentException, IOException, InterruptedException {}
-
-    /** The versions that the folder includes although its base does not. */
-    default Lineage carried() {
-        return Lineage.NONE;
-    }
-
-    /** The number of a version that the push goes past on purpose; 0 for none. */
-    default long skipped() {
-        return 0;
-    }
 
     /** The tag is about to leave this version. */
     default void replacing(ArtifactVersion current) throws AgentException, IOException {}

@@ -201,7 +201,7 @@ public final class TreePublisher {
                     new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {
                 PushReview review = new PushReview(
                         new Disclosure(privateFolders(), scanned, request),
-                        new TagComparison(scanned, trees.workingCopies(), signer, formerVersions, supervisor.skipped()),
+                        new TagComparison(scanned, trees.workingCopies(), signer, formerVersions),
                         lookups::rolledBack);
                 review.examine(lookups.current(), salt.isPresent(), supervisor.kind() != null);
                 supervisor.review(scan.summary(), scanned::changes, review.review());

@@ -120,6 +120,11 @@ public interface TreesService {
     /** Returns the reference of the version that {@link #rollBack} would choose. */
     Reference rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException;
 
+    /**
+     * Takes back the deletions that a sync holds at and below a path of its folder, which is empty for all. Returns how many files are back.
+     */
+    long takeBackDeletions(String folder, String path) throws AgentException, IOException, InterruptedException;
+
     /** Whether the request's tag follows a chain of changes. Its rollback then makes a new version. */
     boolean followsChain(RolloutRequest request) throws AgentException, IOException;
 

@@ -2,7 +2,8 @@
  * Keeps a folder equal on several machines, each path by itself.
  *
  * <p>{@code table} has what a member knows of each path, and {@code plan} decides what follows from that. Start reading at {@link
- * dev.fileswarm.agent.sync.plan.Replica}. Must not know watches or subscribers.
+ * dev.fileswarm.agent.sync.plan.Replica}. {@code disk}, {@code remote} and {@code store} connect the planner to a real folder, to the other
+ * machines and to the home. This package runs them all, and answers the commands. Must not know watches or subscribers.
  */
 @NullMarked
 package dev.fileswarm.agent.sync;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.watch;
 
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.FolderCache;
@@ -19,18 +18,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a watched folder with its base while a push lists it. An unfinished new file is left out, and an unfinished published one keeps
- * its former bytes. A deferred file gets the bytes that wait for it. Not thread-safe.
+ * its former bytes.  Not thread-safe.
  */
 final class ChangeScreen implements ScanScreen {
 
@@ -39,8 +36,6 @@ final class ChangeScreen implements ScanScreen {
 
     private final @Nullable BaseFiles base;
     private final Iterator<TreeEntry.File> baseFiles;
-    private final Deferral deferral;
-    private final boolean isSync;
     private final Path root;
     private final Readiness readiness;
     private final StandIns standIns;
@@ -54,9 +49,6 @@ final class ChangeScreen implements ScanScreen {
     /** The reasons by path. */
     final SortedMap<String, String> unfinished = new TreeMap<>();
 
-    /** The paths that are taken only because they are published already. */
-    final Set<String> tracked = new HashSet<>();
-
     private final List<Path> removed = new ArrayList<>();
 
     private TreeEntry.@Nullable File upcoming;
@@ -66,14 +58,11 @@ final class ChangeScreen implements ScanScreen {
     ChangeScreen(
             Path root,
             @Nullable Checkout checkout,
-            boolean isSync,
             Readiness readiness,
             StandIns standIns,
             @Nullable FolderCache cache) {
         this.root = root;
         this.base = checkout == null ? null : checkout.base();
-        this.deferral = checkout == null || !isSync ? Deferral.NONE : checkout.deferral();
-        this.isSync = isSync;
         this.baseFiles = base == null
                 ? Collections.emptyIterator()
                 : base.index().files().iterator();
@@ -98,7 +87,7 @@ final class ChangeScreen implements ScanScreen {
     @Override
     public Choice choose(String path, Path location, FileStatus status) throws IOException {
         TreeEntry.File former = advanceTo(path);
-        if (deferral.has(path)) return carry(path, location, status);
+
         if ((status.kind() == FileStatus.Kind.FOLDER || mountTable.mayHaveFiles()) && mountTable.has(location))
             mounts.add(location.toString());
 
@@ -126,29 +115,6 @@ final class ChangeScreen implements ScanScreen {
         isStalled = standIn.isEmpty();
 
         return new StandIn(standIn.orElseThrow(() -> ScanException.unfinished(location, reason.get())));
-    }
-
-    private Choice carry(String path, Path location, FileStatus status) throws IOException {
-        fingerprint.addName(path);
-        TreeEntry.File waiting = deferral.fileAt(path);
-        if (waiting == null) return Plain.LEAVE_OUT;
-        if (status.kind() != FileStatus.Kind.FILE) throw ScanException.changed(location);
-
-        return new StandIn(standIns.restore(waiting, location)
-                .orElseThrow(() -> ScanException.unfinished(location, "a program has it open, and its update waits")));
-    }
-
-    Deferral deferral() {
-        return deferral;
-    }
-
-    @Override
-    public boolean tracks(String path) {
-        boolean isTracked = isSync
-                && base != null
-                && (deferral.has(path) || base.index().find(path).isPresent());
-        if (isTracked) tracked.add(path);
-        return isTracked;
     }
 
     /** Leaving out a published one would delete it on every machine. */
@@ -179,8 +145,7 @@ final class ChangeScreen implements ScanScreen {
     }
 
     private void skip(TreeEntry.File file) {
-        if (removed.size() < MAX_REMEMBERED && !deferral.has(file.path()))
-            removed.add(PathNames.current().locate(root, file.path()));
+        if (removed.size() < MAX_REMEMBERED) removed.add(PathNames.current().locate(root, file.path()));
         upcoming = baseFiles.hasNext() ? baseFiles.next() : null;
     }
 }

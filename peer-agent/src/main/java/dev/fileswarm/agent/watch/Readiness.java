@@ -59,11 +59,6 @@ final class Readiness {
         return urgency == Urgency.BY_HAND || urgency == Urgency.FIRST;
     }
 
-    /** Whether a person has asked for the folder as it is, and not only for a watch or a sync to start. */
-    boolean confirms() {
-        return urgency == Urgency.BY_HAND;
-    }
-
     /** Whether a file that has just changed stops the whole push. */
     boolean waitsForChanges() {
         return urgency == Urgency.PATIENT || urgency == Urgency.LONE_SAVE;

@@ -1,15 +1,18 @@
 package dev.fileswarm.agent.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.base.time.WorkBudget;
-import dev.fileswarm.agent.people.AgentLog;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
+import dev.fileswarm.agent.people.ProblemNotices;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.swarm.serve.ChangeEvents;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
+import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +34,7 @@ final class WatchLoop {
     private final WatchTiming timing;
     private final WorkBudget.Job probes;
     private final WorkBudget.Job walks;
-    private final AgentLog inbox;
-    private final WatchNotices notices;
+    private final ProblemNotices notices;
     private final ChangeEvents events = new ChangeEvents(this::touched, () -> request(WatchMachine.Step.WALK));
     private final long startNanos = System.nanoTime();
     private final Thread thread;
@@ -55,17 +57,20 @@ final class WatchLoop {
         this.probes = parts.work().newJob();
         this.walks = parts.work().newJob();
         this.folder = folder;
-        this.inbox = parts.notices();
-        this.tagEvents = parts.sync().events();
-        this.notices = new WatchNotices(timing);
+
+        this.tagEvents = parts.tagEvents();
+        this.notices = new ProblemNotices(
+                parts.notices(),
+                "watch " + folder.record().settings().target(),
+                timing.settleNanos(),
+                timing.routineNanos());
         this.machine = new WatchMachine(timing, isRestored);
         this.thread = Thread.ofPlatform()
                 .daemon()
                 .name("watch " + folder.record().settings().path())
                 .unstarted(() -> {
                     Thread listener = Thread.ofVirtual().name("tag events").start(this::listenToTag);
-                    try (events;
-                            folder) {
+                    try (events) {
                         Supervisor.run(this::run);
                     } finally {
                         listener.interrupt();
@@ -102,21 +107,19 @@ final class WatchLoop {
     }
 
     void lookAtTag() {
-        request(record().sync() == null ? WatchMachine.Step.TIDY : WatchMachine.Step.UPDATE);
+        request(WatchMachine.Step.TIDY);
     }
 
-    /** Looks at the tag when it may have moved. Without events from the tracker, a sync does so every few seconds. */
+    void retractWarning() {
+        notices.retract();
+    }
+
+    /** Looks at the tag when it may have moved. */
     private void listenToTag() {
-        WatchRecord.Settings settings = record().settings();
-        try (RolloutWatches.Handle moves =
-                tagEvents.watch(settings.artifact().owner(), settings.artifact().name())) {
-            for (long lookedNanos = -timing.routineNanos(); ; ) {
-                if (record().sync() != null && (!moves.isStreaming() || now() - lookedNanos >= timing.routineNanos())) {
-                    lookAtTag();
-                    lookedNanos = now();
-                }
-                if (moves.await(Duration.ofNanos(timing.settleNanos()))
-                        && (record().sync() != null || isNews(moves.announced()))) lookAtTag();
+        ArtifactId artifact = record().settings().artifact();
+        try (RolloutWatches.Handle moves = tagEvents.watch(artifact.owner(), artifact.name())) {
+            while (true) {
+                if (moves.await(Duration.ofNanos(timing.routineNanos())) && isNews(moves.announced())) lookAtTag();
             }
         } catch (InterruptedException e) {
             // The loop has ended.
@@ -130,13 +133,6 @@ final class WatchLoop {
                 .filter(rollout -> rollout.tag().equals(watch.settings().tag())
                         && rollout.version() == watch.last().version())
                 .isEmpty();
-    }
-
-    private void update() throws InterruptedException {
-        WatchMachine.Arrival arrival = folder.update();
-        synchronized (this) {
-            machine.updateEnded(arrival, now());
-        }
     }
 
     /** An unfinished file is probed instead, so that a log does not keep the folder from resting. */
@@ -166,38 +162,17 @@ final class WatchLoop {
                 request(step);
                 throw e;
             }
-            updateInbox();
+            notices.update(status(), folder.cause(), now());
         }
     }
 
     private void perform(WatchMachine.Step step) throws InterruptedException {
         switch (step) {
-            case UPDATE -> update();
             case PUSH -> push();
             case PROBE -> repeat(step, this::probe, () -> probes.end(WorkBudget.Kind.WAITING, timing.settleNanos()));
             case WALK -> repeat(step, this::walk, this::pauseAfterWalk);
             case TIDY -> repeat(step, this::tidy, timing::routineNanos);
         }
-    }
-
-    /** Whoever has not read of a hold does not hear of its end either. */
-    private void updateInbox() {
-        WatchStatus status = status();
-        boolean isHeld = status.state() == WatchStatus.State.HELD;
-        boolean wasUnread = notices.isObsolete(folder.cause(), isHeld) && retractWarning();
-        if (notices.hasCleared(isHeld) && !wasUnread)
-            inbox.tellNews(Advice.of(status.subject() + " is no longer held"));
-        if (notices.isDue(folder.cause(), isHeld, now()))
-            status.warning().ifPresent(warning -> inbox.alert(warning, topic()));
-    }
-
-    /** Returns whether the inbox had an unread warning about this watch. */
-    boolean retractWarning() {
-        return inbox.retract(topic());
-    }
-
-    private String topic() {
-        return "watch " + record().settings().target();
     }
 
     private synchronized WatchMachine.Step awaitStep() throws InterruptedException {
@@ -222,7 +197,7 @@ final class WatchLoop {
     }
 
     private long pauseAfterWalk() {
-        return events.areComplete()
+        return hasAllEvents()
                 ? walks.end(WorkBudget.Kind.WALKS, timing.routineNanos())
                 : walks.end(WorkBudget.Kind.POLLING, timing.settleNanos());
     }
@@ -234,10 +209,10 @@ final class WatchLoop {
         }
         List<String> mounts = record().last().mounts();
         boolean wasHeld = status().state() == WatchStatus.State.HELD;
-        WatchMachine.Outcome outcome = folder.push(urgency, events.areReliable());
-        if (folder.takeNewTrackedPaths()) events.renew();
+        WatchMachine.Outcome outcome = folder.push(urgency, hasAllEvents() && events.areReliable());
+
         // A disk that was mounted meanwhile has no watches.
-        if ((outcome == WatchMachine.Outcome.PUSHED || outcome == WatchMachine.Outcome.UNCHANGED)
+        if (outcome == WatchMachine.Outcome.PUSHED
                 && (wasHeld || !mounts.equals(record().last().mounts()))) events.renew();
         synchronized (this) {
             machine.pushEnded(outcome, now());
@@ -246,13 +221,13 @@ final class WatchLoop {
 
     private void probe() throws InterruptedException {
         probes.begin();
-        if (folder.probe(this::changed)) request(WatchMachine.Step.UPDATE);
+        folder.probe(this::changed);
     }
 
     private void walk() throws InterruptedException {
         walks.begin();
-        if (folder.walk(events.areReliable())) {
-            if (status().state() == WatchStatus.State.CURRENT && events.areComplete()) events.renew(); // one was missed
+        if (folder.walk(hasAllEvents() && events.areReliable())) {
+            if (status().state() == WatchStatus.State.CURRENT && hasAllEvents()) events.renew(); // one was missed
             changed();
         }
         isWalked = true;
@@ -264,7 +239,9 @@ final class WatchLoop {
 
     private void follow() {
         try {
-            if (!events.follow(record().settings(), folder.scanOptions())) return;
+            Path root = record().settings().folder();
+            ScanOptions options = record().settings().scanOptions();
+            if (!events.follow(root, path -> options.leavesOut(root, path))) return;
             isWalked = false;
             folder.cache().clear();
             request(WatchMachine.Step.WALK);
@@ -275,5 +252,10 @@ final class WatchLoop {
 
     private long now() {
         return System.nanoTime() - startNanos;
+    }
+
+    /** Changes behind links cause none. */
+    private boolean hasAllEvents() {
+        return events.areComplete() && record().settings().options().links() != SymbolicLinkPolicy.FOLLOW;
     }
 }

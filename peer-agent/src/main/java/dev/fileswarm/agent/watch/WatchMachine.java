@@ -23,8 +23,6 @@ final class WatchMachine {
     private static final long NEVER = Long.MAX_VALUE;
 
     enum Step {
-        /** Brings a synced folder to its tag's version. */
-        UPDATE,
         PUSH,
         /** Looks at the folder's root, and at the unfinished files. */
         PROBE,
@@ -34,23 +32,9 @@ final class WatchMachine {
         TIDY
     }
 
-    /** How an update has ended. */
-    enum Arrival {
-        /** The folder had the tag's version already. */
-        CURRENT,
-        UPDATED,
-        /** The version has no source, so the next push goes past it. */
-        SKIPPED,
-        FAILED
-    }
-
     /** How a push has ended. */
     enum Outcome {
         PUSHED,
-        /** A sync has found nothing to publish. */
-        UNCHANGED,
-        /** The tag has moved, so a sync has to update first. */
-        BEHIND,
         /** The folder was not at rest after all. */
         BUSY,
         /** The files are at fault, so only a change helps. */
@@ -80,14 +64,12 @@ final class WatchMachine {
     private long notBefore;
     private long paceTime;
     private int failures;
-    private int updateFailures;
 
     /** Pushes nothing at first, because the command that has started the agent may be {@code withdraw}. */
     WatchMachine(WatchTiming timing, boolean isRestored) {
         this.timing = timing;
         this.notBefore = isRestored ? timing.settleNanos() : 0;
-        due.putAll(Map.of(
-                Step.UPDATE, NEVER, Step.PUSH, NEVER, Step.PROBE, 0L, Step.WALK, 0L, Step.TIDY, timing.settleNanos()));
+        due.putAll(Map.of(Step.PUSH, NEVER, Step.PROBE, 0L, Step.WALK, 0L, Step.TIDY, timing.settleNanos()));
     }
 
     /** A change of which nothing more is known. */
@@ -156,18 +138,13 @@ final class WatchMachine {
                 paceTime = Math.max(paceTime, now) + timing.paceNanos();
                 yield paceTime - now - (BURST_VERSIONS - 1) * timing.paceNanos();
             }
-            case UNCHANGED, BEHIND -> notBefore - now;
+
             case BUSY -> timing.quiet().toNanos();
             case REFUSED, BLOCKED, FAILED -> timing.settleNanos();
         };
         notBefore = now + pause;
         switch (outcome) {
-            case PUSHED, UNCHANGED -> request(Step.TIDY, now + timing.settleNanos());
-            case BEHIND -> {
-                changedSince = Math.min(changedSince, pushingSince);
-                request(Step.UPDATE, now);
-                retry(now, timing.overdueNanos());
-            }
+            case PUSHED -> request(Step.TIDY, now + timing.settleNanos());
             case BUSY -> {
                 changedSince = Math.min(changedSince, pushingSince);
                 changed(now);
@@ -176,22 +153,9 @@ final class WatchMachine {
             case FAILED -> retry(now, 10 * timing.routineNanos());
             case REFUSED -> {}
         }
-        if (outcome == Outcome.PUSHED || outcome == Outcome.UNCHANGED) failures = 0;
+        if (outcome == Outcome.PUSHED) failures = 0;
         due.merge(Step.PUSH, notBefore, Math::max);
         pushingSince = NEVER;
-    }
-
-    /** A push follows an update, since the folder may have edits and conflict copies. It makes no version if there are none. */
-    void updateEnded(Arrival arrival, long now) {
-        updateFailures = arrival == Arrival.FAILED ? updateFailures + 1 : 0;
-        switch (arrival) {
-            case CURRENT -> {}
-            case UPDATED, SKIPPED -> changed(now);
-            case FAILED ->
-                request(
-                        Step.UPDATE,
-                        now + Math.min(updateFailures * timing.quiet().toNanos(), timing.overdueNanos()));
-        }
     }
 
     private void retry(long now, long maxNanos) {

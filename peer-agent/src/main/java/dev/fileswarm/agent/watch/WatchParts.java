@@ -7,6 +7,7 @@ import dev.fileswarm.agent.folder.served.TreeRemover;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.push.PushRecovery;
 import dev.fileswarm.agent.push.TreePublisher;
+import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 
 /** What every watch of an agent uses. */
 public record WatchParts(
@@ -16,7 +17,7 @@ public record WatchParts(
         PushRecovery recovery,
         WorkBudget work,
         AgentLog notices,
-        SyncParts sync) {
+        RolloutWatches tagEvents) {
     LocalFolder folderOf(WatchRecord.Settings settings) {
         return new LocalFolder(trees, settings.folder(), settings.artifact());
     }

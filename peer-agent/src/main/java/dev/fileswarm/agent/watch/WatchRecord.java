@@ -1,13 +1,11 @@
 package dev.fileswarm.agent.watch;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.folder.working.FolderScans;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -31,15 +29,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param made the versions that the watch has pushed by itself, and not yet pruned
  * @param peak null in an old record, until the next push
- * @param sync null for a plain watch. In a sync, {@code last} describes the base, which another machine may have pushed
  */
 record WatchRecord(
         int format,
         Settings settings,
         LastPush last,
         List<Long> made,
-        @Nullable Peak peak,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SyncState sync) {
+        @Nullable Peak peak) {
 
     static final int FORMAT = 1;
 
@@ -140,11 +136,6 @@ record WatchRecord(
                     .build();
         }
 
-        /** The arguments of the command that starts a sync. */
-        String syncCommand() {
-            return "sync " + ShellWord.of(path) + " " + ShellWord.of(target());
-        }
-
         /** The arguments of the command that updates the folder by hand. */
         String updateCommand() {
             return "get " + ShellWord.of(target()) + " -o " + ShellWord.of(path);
@@ -180,7 +171,7 @@ record WatchRecord(
     record LastPush(long version, TreeId tree, ContentId body, long fingerprint, List<String> mounts) {}
 
     WatchRecord holding(long nowMillis) {
-        return new WatchRecord(format, settings, last, made, peak == null ? null : peak.holding(nowMillis), sync);
+        return new WatchRecord(format, settings, last, made, peak == null ? null : peak.holding(nowMillis));
     }
 
     WatchRecord without(List<Long> pruned) {
@@ -189,19 +180,7 @@ record WatchRecord(
                 settings,
                 last,
                 made.stream().filter(number -> !pruned.contains(number)).toList(),
-                peak,
-                sync);
-    }
-
-    WatchRecord with(SyncState state) {
-        return new WatchRecord(format, settings, last, made, peak, state);
-    }
-
-    /** The record of a sync whose folder has received a version. */
-    WatchRecord basedOn(ArtifactVersion version) {
-        LastPush base =
-                new LastPush(version.number(), version.tree(), version.body(), last.fingerprint(), last.mounts());
-        return new WatchRecord(format, settings, base, made, peak, sync);
+                peak);
     }
 
     /** Whether a word of {@code withdraw} names the folder, the artifact, or the last version. */

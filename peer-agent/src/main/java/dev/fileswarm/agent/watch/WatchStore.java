@@ -12,27 +12,18 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The records of a home's watches, one for each tag. Those of syncs lie in a folder of their own. */
+/** The records of a home's watches, one for each tag.  */
 final class WatchStore {
     private final Path folder;
-    private final RecordFolder<WatchRecord> watches;
-    private final RecordFolder<WatchRecord> syncs;
+    private final RecordFolder<WatchRecord> records;
 
     WatchStore(Path storeFolder) {
         this.folder = StoreFile.WATCHES.in(storeFolder);
-        this.watches = RecordFolder.strict(folder, WatchRecord.class);
-        this.syncs = RecordFolder.strict(StoreFile.SYNCS.in(storeFolder), WatchRecord.class);
+        this.records = RecordFolder.strict(folder, WatchRecord.class);
     }
 
     /** Leaves a record that is damaged, or of a later release, as it is, and reports it. */
     List<WatchRecord> load(Consumer<String> problems) throws IOException {
-        List<WatchRecord> loaded = load(watches, problems);
-        loaded.addAll(load(syncs, problems));
-        return loaded;
-    }
-
-    private static List<WatchRecord> load(RecordFolder<WatchRecord> records, Consumer<String> problems)
-            throws IOException {
         List<WatchRecord> loaded = new ArrayList<>();
         for (String name : records.names()) {
             try {
@@ -48,16 +39,12 @@ final class WatchStore {
     }
 
     void save(WatchRecord record) throws IOException {
-        recordsOf(record).write(nameOf(record), record);
-    }
-
-    private RecordFolder<WatchRecord> recordsOf(WatchRecord record) {
-        return record.sync() == null ? watches : syncs;
+        records.write(nameOf(record), record);
     }
 
     void delete(WatchRecord record) throws StoreException {
         try {
-            recordsOf(record).delete(nameOf(record));
+            records.delete(nameOf(record));
         } catch (IOException e) {
             throw StoreException.of(e, "end the watch in", folder);
         }

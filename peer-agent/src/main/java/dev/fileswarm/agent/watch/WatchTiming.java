@@ -31,11 +31,6 @@ public record WatchTiming(Duration quiet) {
         return 30 * quiet.toNanos();
     }
 
-    /** How long a sync waits for a source of its tag's version, before it may push past it. */
-    long skipNanos() {
-        return 120 * quiet.toNanos();
-    }
-
     /** The interval at which a watch looks for what no event has told it. */
     long routineNanos() {
         return 120 * quiet.toNanos();

@@ -1,20 +1,14 @@
 package dev.fileswarm.agent.watch;
 
-import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.FolderFingerprint;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.PushReport;
-import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.SyncMark;
-import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
@@ -27,13 +21,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>A failed push never ends the watch. It becomes a <em>hold</em>, which the status shows with its advice until a push succeeds. Events of
  * the operating system can be lost, so {@link #walk} also compares the whole folder with a fingerprint.
  */
-final class WatchedFolder implements AutoCloseable {
+final class WatchedFolder {
 
     private static final Logger log = LoggerFactory.getLogger(WatchedFolder.class);
     private static final int MAX_NAMED = 5;
@@ -57,28 +48,18 @@ final class WatchedFolder implements AutoCloseable {
     private final WatchTiming timing;
     private final Set<Path> restless = new HashSet<>();
 
-    private final ScanMemory memory = new ScanMemory();
-    private final FolderCache cache = memory.cache();
+    private final FolderCache cache = new FolderCache();
     private volatile WatchRecord record;
     private volatile @Nullable AgentException hold;
 
     /** The reasons by path. */
     private volatile Map<String, String> unfinished;
 
-    /** The receiving half of a sync. */
-    private final SyncReceiver receiver;
-
-    private final SyncUpkeep upkeep;
-
-    /** The tag's version, if a plain watch lacks it. */
+    /** The tag's version, if the watch lacks it. */
     private volatile @Nullable Long behind;
 
     private volatile List<String> localConflicts = List.of();
 
-    /** Whether the folder may differ from its base at paths that the cache does not list as touched. */
-    private boolean isScanOwed;
-
-    private boolean hasNewTrackedPaths;
     private long fingerprint;
     private boolean isPruned;
 
@@ -93,9 +74,6 @@ final class WatchedFolder implements AutoCloseable {
         this.timing = timing;
         this.record = record;
         this.unfinished = unfinished;
-        this.isScanOwed = !unfinished.isEmpty();
-        this.receiver = new SyncReceiver(parts, timing, this::record, this::save, cache);
-        this.upkeep = new SyncUpkeep(parts);
         // A record without a peak also lacks its ignore files and mounts, which one scan records.
         this.fingerprint = record.peak() == null ? 0 : record.last().fingerprint();
     }
@@ -108,62 +86,26 @@ final class WatchedFolder implements AutoCloseable {
         return cache;
     }
 
-    ScanOptions scanOptions() throws AgentException {
-        return memory.tracking(record.settings().scanOptions());
-    }
-
-    /** True once after the paths have changed that need events although they are ignored. */
-    boolean takeNewTrackedPaths() {
-        boolean hasAny = hasNewTrackedPaths;
-        hasNewTrackedPaths = false;
-        return hasAny;
-    }
-
     /** Whether a file is probed, instead of causing a push with each write. */
     boolean isProbed(Path file) {
         String path = PathNames.current().treePath(record.settings().folder(), file);
-        return unfinished.containsKey(path) || receiver.deferred().contains(path);
-    }
-
-    private Set<String> probedPaths() {
-        return Stream.concat(unfinished.keySet().stream(), receiver.deferred().stream())
-                .collect(Collectors.toSet());
+        return unfinished.containsKey(path);
     }
 
     /** Identifies what keeps changes back. */
     Optional<String> cause() {
-        return Optional.ofNullable(receiver.problem())
-                .or(() -> Optional.ofNullable(hold))
+        return Optional.ofNullable(hold)
                 .map(AgentException::code)
-                .or(() -> receiver.deferred().stream().findFirst())
                 .or(() -> unfinished.keySet().stream().findFirst());
     }
 
     WatchStatus status(boolean isPending, @Nullable String polling) {
-        AgentException stalled = receiver.problem();
-        if (stalled != null)
-            return status(
-                    receiver.isWaiting() ? WatchStatus.State.WAITING : WatchStatus.State.HELD,
-                    stalled.getMessage(),
-                    stalled.advice(),
-                    polling);
         AgentException held = hold;
         Map<String, String> files = unfinished;
         if (held != null) return status(WatchStatus.State.HELD, held.getMessage(), held.advice(), polling);
-        List<String> open = receiver.deferred();
-        if (!open.isEmpty())
-            return status(
-                    WatchStatus.State.WAITING,
-                    "it syncs everything except " + new PathList(open.size(), open).names(MAX_NAMED)
-                            + ", which a program has open",
-                    Advice.of("the newer version arrives when you close it"),
-                    polling);
         if (files.isEmpty())
             return status(
-                    isPending || receiver.isPending() ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT,
-                    null,
-                    Advice.NONE,
-                    polling);
+                    isPending ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT, null, Advice.NONE, polling);
 
         return status(
                 WatchStatus.State.WAITING,
@@ -194,26 +136,11 @@ final class WatchedFolder implements AutoCloseable {
                 advice.text(),
                 advice.commands(),
                 polling,
-                Optional.ofNullable(record.sync()).map(SyncState::role).orElse(null),
-                record.sync() == null ? behind : receiver.behind(),
-                Stream.concat(receiver.conflicts().stream(), localConflicts.stream())
-                        .distinct()
-                        .limit(PathList.MAX_NOTED)
-                        .toList(),
-                Optional.ofNullable(record.sync()).map(SyncState::recent).orElse(List.of()));
-    }
-
-    WatchMachine.Arrival update() throws InterruptedException {
-        WatchMachine.Arrival arrival = receiver.update();
-        if (arrival == WatchMachine.Arrival.UPDATED) {
-            isPruned = false;
-            listLocalConflicts();
-        }
-        isScanOwed |= arrival == WatchMachine.Arrival.SKIPPED
-                || arrival == WatchMachine.Arrival.FAILED
-                || !Objects.requireNonNull(record.sync()).carried().equals(Lineage.NONE);
-        if (isReader()) hold = null;
-        return arrival;
+                /* sync= */ null,
+                behind,
+                localConflicts.stream().limit(PathList.MAX_NOTED).toList(),
+                List.of(),
+                WatchStatus.Unshared.NOTHING);
     }
 
     private void listLocalConflicts() {
@@ -222,59 +149,32 @@ final class WatchedFolder implements AutoCloseable {
                 .conflictsAt(record.settings().folder(), record.settings().artifact());
     }
 
-    /** Whether the base accounts for every event since the last push, as it does after an update. A folder's event may stand for others. */
-    private boolean hasOnlyReceived() throws InterruptedException {
-        Set<Path> touched = cache.touchedPaths().orElse(null);
-        if (isScanOwed || touched == null) return false;
-        Path root = record.settings().folder();
-        try (Checkout checkout = new SyncedFolder(parts, record.settings()).open()) {
-            ScanOptions options = scanOptions();
-            for (Path path : touched) {
-                if (path.endsWith(ScanOptions.IGNORE_FILE)
-                        || options.leavesOut(root, path)
-                        || !checkout.base().isAsRecorded(root, path)) return false;
-            }
-            return true;
-        } catch (AgentException | IOException e) {
-            return false;
-        }
-    }
-
-    private boolean isReader() {
-        SyncState sync = record.sync();
-        return sync != null && sync.role() == SyncRole.READER;
-    }
-
     /** @param trustsEvents whether every change is reported to the {@link #cache} */
     WatchMachine.Outcome push(Readiness.Urgency urgency, boolean trustsEvents) throws InterruptedException {
-        if (isReader()) return WatchMachine.Outcome.UNCHANGED;
+
         WatchRecord.Settings settings = record.settings();
-        boolean isSync = record.sync() != null;
-        if (isSync && trustsEvents && hasOnlyReceived()) return WatchMachine.Outcome.UNCHANGED;
-        isScanOwed = true;
         Readiness readiness = new Readiness(
                 timing, unfinished.keySet(), urgency == Readiness.Urgency.OVERDUE ? restless : Set.of(), urgency);
         touchProbed();
         WatchedPush push =
                 new WatchedPush(parts, settings, record, readiness, timing.quiet(), trustsEvents ? cache : null);
-        if (isSync) push.ofSync(receiver.skipped(), memory);
 
         try {
             WatchGuard guard = new WatchGuard(parts, record);
             guard.requireFolder();
             guard.recoverLostPush();
-            PushReport report = push.run(isSync ? markedAsSync(settings.request()) : settings.request(), _ -> {});
+            PushReport report = push.run(settings.request(), _ -> {});
             if (report.moved())
                 log.info("pushed {} as {}", settings.path(), report.version().reference());
             push.listing().ifPresent(this::remember);
-            memory.close();
+
             hold = null;
             behind = null;
-            isScanOwed = !unfinished.isEmpty();
+
             isPruned = false;
             save(push.recordAfter(report));
-            if (report.moved()) receiver.pushed();
-            return isSync && !report.moved() ? WatchMachine.Outcome.UNCHANGED : WatchMachine.Outcome.PUSHED;
+
+            return WatchMachine.Outcome.PUSHED;
         } catch (AgentException e) {
             return failed(push, e);
         } catch (IOException | RuntimeException e) {
@@ -286,17 +186,7 @@ final class WatchedFolder implements AutoCloseable {
         }
     }
 
-    private static PushRequest markedAsSync(PushRequest request) {
-        return request.toBuilder()
-                .attributes(SyncMark.AUTOMATIC.attributes())
-                .flag(PushRequest.Flag.IF_CURRENT)
-                .build();
-    }
-
     private WatchMachine.Outcome failed(WatchedPush push, AgentException failure) {
-        // The update finds out what has become of the tag, or of this machine's right to push.
-        if (record.sync() != null && (failure.is(ErrorCode.NOT_CURRENT) || failure.is(ErrorCode.NOT_ALLOWED)))
-            return WatchMachine.Outcome.BEHIND;
         Optional<Path> changed = push.restlessFile(failure);
         if (changed.filter(cache::isTouched).isEmpty()) cache.clear(); // the cause may be a change without an event
 
@@ -334,7 +224,8 @@ final class WatchedFolder implements AutoCloseable {
 
     /** The events of probed files are ignored. */
     private void touchProbed() {
-        probedPaths()
+        unfinished
+                .keySet()
                 .forEach(path ->
                         cache.touch(PathNames.current().locate(record.settings().folder(), path)));
     }
@@ -343,19 +234,18 @@ final class WatchedFolder implements AutoCloseable {
         touchProbed();
         unfinished = listing.unfinished;
         fingerprint = listing.fingerprint.value();
-        hasNewTrackedPaths |= memory.track(listing.tracked);
+
         restless.clear();
     }
 
-    /** Reports a change if an unfinished file is finished or gone, or if the folder is gone. Returns whether a sync has to update. */
-    boolean probe(Runnable onChange) throws InterruptedException {
+    /** Reports a change if an unfinished file is finished or gone, or if the folder is gone.  */
+    void probe(Runnable onChange) throws InterruptedException {
         Path root = record.settings().folder();
         try {
             new WatchGuard(parts, record).requireFolder();
         } catch (AgentException e) {
-            isScanOwed = true;
             if (hold == null) onChange.run();
-            return false;
+            return;
         }
         listLocalConflicts();
         Readiness readiness = new Readiness(timing, Set.of(), Set.of(), Readiness.Urgency.OVERDUE);
@@ -372,7 +262,6 @@ final class WatchedFolder implements AutoCloseable {
         // In this order, so that the status is never "current" in between.
         if (still.size() < unfinished.size()) onChange.run();
         unfinished = still;
-        return receiver.hasClosedFile();
     }
 
     /** Examines every entry, and returns whether the folder has changed since the last push or walk. */
@@ -381,11 +270,14 @@ final class WatchedFolder implements AutoCloseable {
         long former = fingerprint;
         try {
             fingerprint = FolderFingerprint.of(
-                    record.settings().folder(), scanOptions(), probedPaths(), trustsEvents ? cache : null);
+                    record.settings().folder(),
+                    record.settings().scanOptions(),
+                    unfinished.keySet(),
+                    trustsEvents ? cache : null);
         } catch (AgentException | IOException e) {
             fingerprint = 0; // the push explains the failure
         }
-        isScanOwed |= fingerprint != former;
+
         return fingerprint != former;
     }
 
@@ -395,10 +287,8 @@ final class WatchedFolder implements AutoCloseable {
         try {
             WatchGuard guard = new WatchGuard(parts, record);
             guard.recoverLostPush();
-            if (record.sync() == null) requireTag(guard);
+            requireTag(guard);
             if (isPruned) return false;
-            if (record.sync() != null)
-                upkeep.run(settings.artifact(), record.last().version());
             List<Long> freed = parts.remover()
                     .pruneWatched(settings.artifact().latest(), settings.folder(), settings.keep(), record.made());
             if (!freed.isEmpty()) save(record.without(freed));
@@ -413,13 +303,11 @@ final class WatchedFolder implements AutoCloseable {
     private void requireTag(WatchGuard guard) throws AgentException, IOException, InterruptedException {
         AtomicReference<@Nullable SignedVersion> tag = new AtomicReference<>();
         try {
-            guard.requireTag(
-                    () -> {
-                        tag.set(parts.publisher()
-                                .currentVersion(record.settings().request().target()));
-                        return tag.get();
-                    },
-                    /* skipped= */ 0);
+            guard.requireTag(() -> {
+                tag.set(parts.publisher()
+                        .currentVersion(record.settings().request().target()));
+                return tag.get();
+            });
             behind = null;
         } catch (AgentException e) {
             if (e.is(ErrorCode.NOT_CURRENT))
@@ -428,11 +316,6 @@ final class WatchedFolder implements AutoCloseable {
                         .orElse(null);
             throw e;
         }
-    }
-
-    @Override
-    public void close() {
-        memory.close();
     }
 
     private void save(WatchRecord next) throws IOException {

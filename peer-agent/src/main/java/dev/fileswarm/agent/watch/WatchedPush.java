@@ -1,19 +1,13 @@
 package dev.fileswarm.agent.watch;
 
-import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.RealPaths;
-import dev.fileswarm.agent.content.tree.TreeChanges;
-import dev.fileswarm.agent.content.tree.TreeEntry;
-import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.folder.served.ServedCopy;
-import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
@@ -21,7 +15,6 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -53,11 +46,6 @@ final class WatchedPush implements PushSupervisor {
     private @Nullable ChangeScreen screen;
     private boolean isListed;
     private boolean wasUpdated;
-    private long skipped;
-    private @Nullable ScanMemory memory;
-    private Lineage deferredVersion = Lineage.NONE;
-    private TreeChanges changes = new TreeChanges.Builder().build();
-    private Deletions deletions = Deletions.NONE;
 
     /** @param former null for the push that starts the watch */
     WatchedPush(
@@ -75,21 +63,6 @@ final class WatchedPush implements PushSupervisor {
         this.cache = cache;
     }
 
-    /**
-     * Makes this a push of a running sync.
-     *
-     * @param skippedVersion a version of the tag to go past; 0 for none
-     */
-    WatchedPush ofSync(long skippedVersion, ScanMemory scans) {
-        skipped = skippedVersion;
-        memory = scans;
-        return this;
-    }
-
-    private @Nullable SyncState sync() {
-        return former == null ? null : former.sync();
-    }
-
     PushReport run(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return parts.publisher().push(request, this, listener);
@@ -101,7 +74,7 @@ final class WatchedPush implements PushSupervisor {
         ArtifactVersion version = report.version();
         List<Long> made = new ArrayList<>(former == null ? List.of() : former.made());
         if (readiness.isByHand()) made.removeIf(number -> number == version.number());
-        else if (report.created() && sync() == null) made.add(version.number());
+        else if (report.created()) made.add(version.number());
         return new WatchRecord(
                 WatchRecord.FORMAT,
                 new WatchRecord.Settings(
@@ -117,14 +90,7 @@ final class WatchedPush implements PushSupervisor {
                 made,
                 peak().filter(_ -> !readiness.isByHand())
                         .map(peak -> peak.after(version, System.currentTimeMillis()))
-                        .orElse(Peak.of(version)),
-                Optional.ofNullable(sync())
-                        .map(state -> state.afterPush(report.created(), deletions))
-                        .map(state -> report.created()
-                                ? state.noting(SyncChange.of(
-                                        version.number(), List.of(version.pushedBy()), version.time(), changes))
-                                : state)
-                        .orElse(null));
+                        .orElse(Peak.of(version)));
     }
 
     /** What the listing has found; empty if it was cut short by anything but an unfinished file. */
@@ -153,7 +119,7 @@ final class WatchedPush implements PushSupervisor {
 
     @Override
     public void examineTag(CurrentVersion tag) throws AgentException, IOException, InterruptedException {
-        if (!readiness.isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireTag(tag, skipped);
+        if (!readiness.isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireTag(tag);
     }
 
     @Override
@@ -166,35 +132,10 @@ final class WatchedPush implements PushSupervisor {
                 && !checkout.version()
                         .map(KnownVersion::tree)
                         .equals(Optional.of(former.last().tree()));
-        if (sync() != null && checkout != null) examineBase(checkout);
+
         if (wasUpdated && cache != null) cache.clear(); // the events of the update may still be on their way
-        screen = new ChangeScreen(settings.folder(), checkout, sync() != null, readiness, standIns, cache);
+        screen = new ChangeScreen(settings.folder(), checkout, readiness, standIns, cache);
         return options.withoutEditorFiles().withScreen(screen);
-    }
-
-    /** The stand-ins of deferred files complete a version. An update that was cut short has none, and must be finished first. */
-    private void examineBase(Checkout checkout) throws AgentException {
-        List<KnownVersion> versions = checkout.ancestry().parts();
-        if (!checkout.deferredFilesInUse().isEmpty())
-            deferredVersion = versions.getLast().lineage();
-        else if (versions.size() > 1 && skipped == 0)
-            throw ErrorCode.NOT_CURRENT.exception(
-                    settings.path() + " is still being updated", Advice.toRepeat("repeat the command in a moment"));
-    }
-
-    @Override
-    public Deferral deferral() {
-        return screen == null ? Deferral.NONE : screen.deferral();
-    }
-
-    @Override
-    public @Nullable TreeMetadata keptScan() {
-        return memory == null ? null : memory.failedScan();
-    }
-
-    @Override
-    public boolean keepScan(ServedCopyFolder scan) {
-        return memory != null && memory.keep(scan);
     }
 
     @Override
@@ -206,40 +147,11 @@ final class WatchedPush implements PushSupervisor {
                 throw ScanException.changed(settings.folder());
             requireStillGone(Objects.requireNonNull(screen).removed());
         }
-        SyncState sync = sync();
-        if (sync != null) reviewChanges(sync, all, review);
-        else if (!readiness.isByHand()
+        if (!readiness.isByHand()
                 && review.findings().stream()
                         .noneMatch(found -> found.kind() == Kind.DELETION || found.kind() == Kind.EMPTY))
             peak().flatMap(peak -> peak.shrinkageOf(scan, settings.artifact(), System.currentTimeMillis()))
                     .ifPresent(text -> review.add(Kind.DELETION, text, Advice.NONE));
-    }
-
-    /** History undoes a small deletion, so a sync holds only for a large one. A push by hand that allows it starts the count again. */
-    private void reviewChanges(SyncState sync, Supplier<Stream<EntryPair>> all, Review review) throws AgentException {
-        Supplier<Stream<EntryPair>> own =
-                () -> all.get().filter(pair -> !deferral().has(pair.any().path()));
-        TreeChanges.Builder builder = new TreeChanges.Builder();
-        own.get().forEach(builder::add);
-        changes = builder.build();
-
-        List<TreeEntry.File> dropped = Deletions.droppedBy(own);
-        deletions = sync.pushed().after(own, dropped, System.currentTimeMillis());
-        deletions
-                .objectionTo(dropped, parts.sync().history().minBudgetBytes(), "on every machine")
-                .ifPresent(objection -> review.add(Kind.DELETION, "it " + objection, Advice.NONE));
-        if (readiness.confirms()) deletions = Deletions.NONE;
-    }
-
-    @Override
-    public Lineage carried() {
-        SyncState sync = sync();
-        return sync == null ? Lineage.NONE : sync.carried().union(deferredVersion);
-    }
-
-    @Override
-    public long skipped() {
-        return skipped;
     }
 
     /** Many programs save a file by removing it first. A disk may also have been unmounted during the listing. */
@@ -266,7 +178,7 @@ final class WatchedPush implements PushSupervisor {
 
     @Override
     public void replacing(ArtifactVersion current) throws AgentException, IOException {
-        if (!readiness.isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current, skipped);
+        if (!readiness.isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current);
     }
 
     /** Empty after an update, since another writer has then chosen what is gone. */

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.KeyedLock;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanScreen;
@@ -13,25 +13,18 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.SyncMark;
-import dev.fileswarm.agent.service.artifact.SyncPreview;
-import dev.fileswarm.agent.service.artifact.SyncRequest;
-import dev.fileswarm.agent.service.artifact.SyncRole;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
-import dev.fileswarm.agent.service.review.Refusal;
-import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,19 +62,10 @@ public final class Watches implements AutoCloseable {
     public Watches(WatchParts parts, Path storeFolder) throws IOException {
         this.parts = parts;
         this.store = new WatchStore(storeFolder);
-        parts.sync().history().keepListing(this::ancestors);
+
         for (WatchRecord record : store.load(problem -> parts.notices()
                 .alert(Advice.of(problem + "; to watch it again: ").command("push PATH NAME --watch"))))
             install(record, Map.of(), /* isRestored= */ true);
-    }
-
-    /** The versions whose indexes the syncs want history to keep. */
-    Set<Reference> ancestors() {
-        return records().stream()
-                .flatMap(record -> Stream.ofNullable(record.sync())
-                        .filter(sync -> sync.ancestor() > 0)
-                        .map(sync -> record.settings().artifact().at(new Reference.Version(sync.ancestor()))))
-                .collect(Collectors.toSet());
     }
 
     /** Returns the words of {@code withdraw} that name no watch, for a home whose agent is not running. */
@@ -130,93 +112,14 @@ public final class Watches implements AutoCloseable {
         if (request.watchKeep() != null) start(WatchTiming.STANDARD);
         Optional<WatchRecord.Settings> settings = settingsFor(request);
         if (settings.isPresent()) {
-            if (request.watchKeep() != null) requireNoSync(settings.get().target());
+
             return whilePaused(
                     settings.get().target(),
-                    stopped -> pushByHand(
-                            confirming(request, recordOf(stopped)),
-                            settings.get(),
-                            stopped,
-                            recordOf(stopped),
-                            null,
-                            listener));
+                    stopped -> pushByHand(request, settings.get(), stopped, recordOf(stopped), listener));
         }
         PushReport report = parts.publisher().push(request, PushSupervisor.NONE, listener);
         if (loops.containsKey(parts.publisher().tagOf(request.target()))) checkTags();
         return report;
-    }
-
-    private static PushRequest confirming(PushRequest request, @Nullable WatchRecord watch) {
-        if (watch == null || watch.sync() == null) return request;
-        Map<String, String> attributes = new HashMap<>(request.attributes());
-        attributes.putAll(SyncMark.CONFIRMED.attributes());
-        return request.toBuilder().attributes(attributes).build();
-    }
-
-    private void requireNoSync(Reference tag) throws AgentException {
-        WatchRecord record = recordOf(loops.get(tag));
-        if (record != null && record.sync() != null)
-            throw ErrorCode.FILE_REFUSED.exception(
-                    record.settings().path() + " is synced with " + tag + ", which includes watching it",
-                    Advice.of("leave out --watch, or end the sync first: ")
-                            .command(
-                                    "withdraw " + ShellWord.of(record.settings().path())));
-    }
-
-    /** Starts a sync, in place of the folder's watch or former sync of that tag. */
-    public WatchStatus sync(SyncRequest request, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        start(WatchTiming.STANDARD);
-        SyncStart start = new SyncStart(parts, request, records());
-        Reference tag = start.settings().target();
-        start.reviewMembers();
-        start.reviewMerge(listener);
-        whilePaused(tag, stopped -> {
-            WatchRecord received = start.receive(recordOf(stopped), store::save, listener);
-            if (received == null)
-                pushByHand(start.firstPush(), start.settings(), stopped, null, SyncState.of(SyncRole.WRITER), listener);
-            else join(start, received, stopped, listener);
-            return tag;
-        });
-        start.addMembers();
-        WatchLoop loop = loops.get(tag);
-        if (loop == null)
-            throw ErrorCode.NOT_CURRENT.exception(
-                    "the sync was withdrawn while it started", Advice.toRepeat("repeat the command"));
-        return loop.status();
-    }
-
-    /** The sync starts even if its first push has to wait, for a newer version or for the confirmation of a deletion. */
-    private void join(SyncStart start, WatchRecord received, @Nullable WatchLoop stopped, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        try {
-            if (Objects.requireNonNull(received.sync()).role() == SyncRole.READER) replace(stopped, received, Map.of());
-            else pushByHand(start.firstPush(), start.settings(), stopped, received, null, listener);
-        } catch (AgentException e) {
-            if (!(e instanceof Refusal) && !e.is(ErrorCode.NOT_CURRENT)) throw e;
-            listener.on(new AgentEvent.Warning("your changes are not published yet: " + e.getMessage()));
-            replace(stopped, received, Map.of());
-        }
-    }
-
-    public SyncPreview previewSync(SyncRequest request, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        return new SyncStart(parts, request, records()).preview(listener);
-    }
-
-    /** The reviews of {@link #sync}, without their effects. */
-    public void reviewSync(SyncRequest request, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        SyncStart start = new SyncStart(parts, request, records());
-        start.reviewMembers();
-        start.reviewMerge(listener);
-        if (start.createsArtifactOfFiles())
-            Review.enforce(
-                    "synced", preview(start.firstPush(), _ -> {}, listener).findings());
-    }
-
-    private List<WatchRecord> records() {
-        return loops.values().stream().map(WatchLoop::record).toList();
     }
 
     private static @Nullable WatchRecord recordOf(@Nullable WatchLoop loop) {
@@ -284,13 +187,11 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    /** @param newSync the state of a sync whose artifact this push creates; null for any other push */
     private PushReport pushByHand(
             PushRequest request,
             WatchRecord.Settings settings,
             @Nullable WatchLoop stopped,
             @Nullable WatchRecord former,
-            @Nullable SyncState newSync,
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         Set<Path> restless = new HashSet<>();
@@ -303,7 +204,7 @@ public final class Watches implements AutoCloseable {
                     listener.on(new AgentEvent.Warning("this version lacks the changes to "
                             + WatchedFolder.describe(unfinished) + "; they follow when they are finished"));
                 WatchRecord record = push.recordAfter(report);
-                if (newSync != null) record = record.with(newSync);
+
                 if (request.watchKeep() != null || stopped != null) replace(stopped, record, unfinished);
                 return report;
             } catch (AgentException e) {
@@ -318,7 +219,7 @@ public final class Watches implements AutoCloseable {
             throws IOException {
         if (!Objects.equals(loops.get(record.settings().target()), stopped)) return;
         store.save(record);
-        if (stopped != null && stopped.record().sync() == null && record.sync() != null) store.delete(stopped.record());
+
         if (stopped != null
                 && stopped.record().settings().link() != null
                 && !stopped.record().settings().path().equals(record.settings().path()))
@@ -362,15 +263,24 @@ public final class Watches implements AutoCloseable {
         List<Share> ended = new ArrayList<>();
         for (WatchLoop loop : List.copyOf(loops.values())) {
             if (words.stream().noneMatch(loop.record()::isNamedBy)) continue;
-            loop.stop();
-            WatchRecord.Settings settings = loop.record().settings();
-            loop.retractWarning();
-            store.delete(loop.record());
-            loops.remove(settings.target());
-            parts.folderOf(settings).withdraw();
+            end(loop);
+            parts.folderOf(loop.record().settings()).withdraw();
             ended.add(loop.record().toShare());
         }
         return ended;
+    }
+
+    /** Ends the watch of a tag, if there is one. Its folder is still served. */
+    public synchronized void end(PushTarget target) throws StoreException {
+        WatchLoop loop = loops.get(parts.publisher().tagOf(target));
+        if (loop != null) end(loop);
+    }
+
+    private void end(WatchLoop loop) throws StoreException {
+        loop.stop();
+        loop.retractWarning();
+        store.delete(loop.record());
+        loops.remove(loop.record().settings().target());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
@@ -60,19 +61,20 @@ class ReleasedSyncsTest {
         assertThat(folder.resolve("lena/thesis/draft")).hasContent("draft 3");
         assertThat(folder.resolve("lena/thesis/draft (conflict, lena)")).hasContent("draft by lena");
         assertThat(folder.resolve("lena/thesis/remarks")).hasContent("only for lena");
-        assertThat(folder.resolve("ines/thesis").toFile().list())
+        assertThat(namesIn(folder.resolve("ines/thesis")))
                 .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
     }
 
     @Test
     void a_conflict_copy_is_listed_until_another_writer_deletes_it() throws IOException {
         cluster.startAgent("ines");
-        cluster.startAgent("jon");
+
         await().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
         assertThat(folder.resolve("ines/thesis/notes")).hasContent("notes by ines");
         assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).hasContent("notes by jon");
 
         Files.delete(folder.resolve("jon/thesis").resolve(CONFLICT_COPY));
+        cluster.startAgent("jon");
 
         awaitSync("ines", "thesis", "current 6");
         assertThat(conflictsOf("ines")).isEmpty();
@@ -89,7 +91,7 @@ class ReleasedSyncsTest {
         await().untilAsserted(
                         () -> assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 2"));
         awaitSync("jon", "thesis", "current 5");
-        assertThat(folder.resolve("jon/thesis").toFile().list())
+        assertThat(namesIn(folder.resolve("jon/thesis")))
                 .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
     }
 
@@ -104,7 +106,7 @@ class ReleasedSyncsTest {
         for (String peer : List.of("ines", "kai")) {
             awaitSync(peer, "plans", "current 4");
             Path plans = folder.resolve(peer).resolve("plans");
-            assertThat(plans.toFile().list()).containsExactlyInAnyOrder("autumn", "spring");
+            assertThat(namesIn(plans)).containsExactlyInAnyOrder("autumn", "spring");
             assertThat(plans.resolve("spring")).hasContent("spring by kai");
             assertThat(plans.resolve("autumn")).hasContent("autumn by ines");
         }
@@ -115,14 +117,14 @@ class ReleasedSyncsTest {
         cluster.startAgent("ines");
         cluster.startAgent("jon");
 
-        assertThat(join(awaitSync("jon", "photos", "held 1"), "problem")).contains("has no files");
+        assertThat(join(awaitSync("jon", "photos", "held 1"), "problem")).contains("would delete 2 files");
         awaitSync("ines", "photos", "current 1");
-        assertThat(folder.resolve("ines/photos").toFile().list()).containsExactlyInAnyOrder("beach", "hills");
+        assertThat(namesIn(folder.resolve("ines/photos"))).containsExactlyInAnyOrder("beach", "hills");
 
         cluster.run("jon", "push", "photos", "ines/photos", "--allow-empty");
 
         for (String peer : List.of("ines", "jon")) awaitSync(peer, "photos", "current 2");
-        assertThat(folder.resolve("ines/photos")).isEmptyDirectory();
+        assertThat(namesIn(folder.resolve("ines/photos"))).isEmpty();
     }
 
     @Test
@@ -139,6 +141,11 @@ class ReleasedSyncsTest {
 
         awaitSync("lena", "thesis", "current 6");
         assertThat(folder.resolve("lena/thesis/outline")).hasContent("outline 1");
+    }
+
+    /** Leaves out the files that the sync keeps for itself. */
+    private static String[] namesIn(Path synced) {
+        return synced.toFile().list((_, name) -> !name.startsWith(OwnFiles.SYNC_PREFIX));
     }
 
     private List<String> conflictsOf(String peer) {

@@ -2,7 +2,10 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.ChangeFormat;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +36,18 @@ public final class FakeArtifacts {
         /** The trees of the versions that were removed singly, by number. */
         final NavigableMap<Long, Object> removedTrees = new TreeMap<>();
 
+        final NavigableMap<Long, String> changes = new TreeMap<>();
+
         long lastNumber;
+
+        /** The version of a tag if it is a change of that tag's own chain. */
+        boolean isChained(String tag) {
+            Move move = tags().get(tag);
+            return move != null
+                    && changes.containsKey(move.number())
+                    && positionOf(changes.get(move.number())).tag().equals(tag);
+        }
+
         long removedThrough;
 
         /** The last move of each tag that exists, by name. */
@@ -76,8 +90,16 @@ public final class FakeArtifacts {
     public synchronized void restore(String owner, String name, long number) {
         Artifact artifact = existing(owner, name);
         artifact.versions.tailMap(number, false).clear();
+        artifact.changes.tailMap(number, false).clear();
         artifact.moves.removeIf(move -> move.number() > number);
         artifact.lastNumber = number;
+    }
+
+    /** Deletes the changes before a number, with their versions. */
+    public synchronized void pruneChanges(String owner, String name, long number) {
+        Artifact artifact = existing(owner, name);
+        artifact.versions.headMap(number, false).clear();
+        artifact.changes.headMap(number, false).clear();
     }
 
     /** Undoes the last move or removal of a tag. */
@@ -157,6 +179,18 @@ public final class FakeArtifacts {
                     url.queryParameter("removedFrom"));
         if (path.get(3).equals("writers")) return writers(path.get(1), path.get(2));
         Artifact artifact = existing(path.get(1), path.get(2));
+        if (path.get(3).equals("changes")) {
+            return FakeTracker.page(
+                    url,
+                    artifact
+                            .changes
+                            .headMap(Long.parseLong(url.queryParameter("through")), true)
+                            .descendingMap()
+                            .entrySet()
+                            .stream()
+                            .<Object>map(change -> Map.of("number", change.getKey(), "change", change.getValue()))
+                            .toList());
+        }
         if (path.get(3).equals("tags")) {
             if (path.size() == 5) return view(artifact, existingTag(artifact, path.get(4)));
             return FakeTracker.page(
@@ -181,7 +215,7 @@ public final class FakeArtifacts {
     synchronized Object publish(FakeTracker.FakePeer owner, String name, Map<String, Object> body) {
         Map<String, Object> version = new LinkedHashMap<>(body);
         Map<String, Object> tag = new LinkedHashMap<>((Map<String, Object>) version.remove("tag"));
-        version.remove("change");
+        String change = (String) version.remove("change");
         version.putAll(Map.of("owner", owner.name, "ownerKey", owner.key, "name", name));
         long number = ((Number) version.get("number")).longValue();
         Artifact artifact = artifacts.computeIfAbsent(key(owner.name, name), key -> new Artifact());
@@ -189,6 +223,12 @@ public final class FakeArtifacts {
         if (number <= artifact.lastNumber || number(tag, "counter") <= artifact.lastCounter()) {
             throw new FakeTracker.Refusal(409, "version-conflict");
         }
+        requireFitsChain(artifact, (String) tag.get("name"), change);
+        if (change != null
+                && version.get("attributes") instanceof Map<?, ?> signed
+                && signed.get("writer") instanceof String writer
+                && !isWriter(owner.name, name, writer)) throw new FakeTracker.Refusal(403, "not-allowed");
+        if (change != null) artifact.changes.put(number, change);
         artifact.versions.put(number, version);
         artifact.lastNumber = number;
         artifact.moves.add(new Move((String) tag.get("name"), number, tag));
@@ -198,6 +238,7 @@ public final class FakeArtifacts {
     synchronized Object moveTag(FakeTracker.FakePeer owner, List<String> path, Map<String, Object> body) {
         Artifact artifact = existing(owner.name, path.get(2));
         if (number(body, "counter") <= artifact.lastCounter()) throw new FakeTracker.Refusal(409, "version-conflict");
+        requireFitsChain(artifact, path.get(4), null);
         Move move = new Move(path.get(4), number(body, "number"), new LinkedHashMap<>(body));
         artifact.moves.add(move);
         return view(artifact, move);
@@ -275,7 +316,11 @@ public final class FakeArtifacts {
         view.putIfAbsent("attributes", Map.of());
         view.put(
                 "completeCopies",
-                completeCopies.applyAsInt(body.endsWith("-0") ? List.of(index) : List.of(index, body), except));
+                completeCopies.applyAsInt(
+                        index.endsWith("-change")
+                                ? List.of(body)
+                                : body.endsWith("-0") ? List.of(index) : List.of(index, body),
+                        except));
         return view;
     }
 
@@ -302,5 +347,16 @@ public final class FakeArtifacts {
 
     private static String key(String owner, String name) {
         return name + "/" + owner.toLowerCase(Locale.ROOT);
+    }
+
+    private static void requireFitsChain(Artifact artifact, String tag, String change) {
+        if (change == null && artifact.isChained(tag)) throw new FakeTracker.Refusal(409, "tag-has-chain");
+        Move move = artifact.tags().get(tag);
+        if (change != null && (move == null || positionOf(change).parent().number() != move.number()))
+            throw new FakeTracker.Refusal(409, "version-conflict");
+    }
+
+    private static ChainPosition positionOf(String change) {
+        return ChangeFormat.check(Base64.getUrlDecoder().decode(change));
     }
 }

@@ -31,15 +31,15 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class WatchFixture {
 
     public static final WatchTiming FAST = new WatchTiming(Duration.ofMillis(30));
-    static final String DOCS = "anna/docs";
-    static final String TOKEN = "ghp_" + "a1B2".repeat(9);
+    protected static final String DOCS = "anna/docs";
+    protected static final String TOKEN = "ghp_" + "a1B2".repeat(9);
 
     @TempDir
-    Path folder;
+    protected Path folder;
 
-    TreeAgents agents;
-    Path docs;
-    final List<Process> writers = new ArrayList<>();
+    protected TreeAgents agents;
+    protected Path docs;
+    protected final List<Process> writers = new ArrayList<>();
 
     @BeforeEach
     void createFolder() throws Exception {
@@ -56,18 +56,18 @@ public abstract class WatchFixture {
         agents.close();
     }
 
-    TreesService anna() throws Exception {
+    protected TreesService anna() throws Exception {
         AgentInternals.of(agents.agent("anna")).watches().start(FAST);
         return agents.agent("anna").trees();
     }
 
-    PushRequest request(String... exclude) {
+    protected PushRequest request(String... exclude) {
         return PushRequest.of(docs, PushTarget.parse("docs"))
                 .options(new PushOptions(List.of(exclude), SymbolicLinkPolicy.INSIDE_ONLY, false))
                 .build();
     }
 
-    void watch(int keep, String... allowed) throws Exception {
+    protected void watch(int keep, String... allowed) throws Exception {
         anna().push(
                         request().toBuilder()
                                 .watchKeep(keep)
@@ -78,14 +78,14 @@ public abstract class WatchFixture {
     }
 
     /** In one step, so that each call makes one version however slow the machine is. */
-    void write(String path, String text) throws IOException {
+    protected void write(String path, String text) throws IOException {
         Files.createDirectories(docs.resolve(path).getParent());
         Files.move(
                 Files.writeString(folder.resolve("draft"), text), docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Replaces a file with one that another process has open for writing. */
-    void keepOpen(String path) throws IOException {
+    protected void keepOpen(String path) throws IOException {
         Path draft = Files.writeString(folder.resolve("draft"), "half");
         writers.add(new ProcessBuilder("cat")
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(draft.toFile()))
@@ -93,31 +93,31 @@ public abstract class WatchFixture {
         Files.move(draft, docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    WatchStatus status() throws Exception {
+    protected WatchStatus status() throws Exception {
         return anna().watches().getFirst();
     }
 
-    WatchStatus awaitVersion(long number, State state) throws Exception {
+    protected WatchStatus awaitVersion(long number, State state) throws Exception {
         TreesService trees = anna();
         return await().until(
                         () -> trees.watches().getFirst(),
                         status -> status.version() == number && status.state() == state);
     }
 
-    void awaitProblem(String text) {
+    protected void awaitProblem(String text) {
         await().until(
                         this::status,
                         status ->
                                 status.state() == State.HELD && status.problem().contains(text));
     }
 
-    List<Long> served() throws IOException {
+    protected List<Long> served() throws IOException {
         return StoredTrees.list(agents.home("anna").resolve("store")).stream()
                 .map(ServedCopy::version)
                 .toList();
     }
 
-    Path download(String reference) throws Exception {
+    protected Path download(String reference) throws Exception {
         ArtifactVersion version = anna().resolve(Reference.parse(reference)).version();
         Path target = Files.createTempDirectory(folder, "got").resolve("docs");
         agents.awaitHolder("anna", version);

@@ -46,6 +46,7 @@ class ChangingFleetTest {
         push(1, "app").expect(0);
         Running canary = pod("pod-1", link);
         subscribe("pod-1").expect(0);
+        run("anna", "rollout status app --wait").expect(0); // v1 is good only once the tracker has the report
         Files.createFile(machines.resolve("hang-v2"));
         push(2, "app --canary 1 --batch 1").expect(0);
         awaitFile("pod-1/ran-v2");

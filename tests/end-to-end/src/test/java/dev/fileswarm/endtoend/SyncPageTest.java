@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class SyncPageTest {
             refuseNamesake();
             accept();
             settleConflict();
+            answerHeldDeletion();
             updateOvertakenWatch();
             assertThat(browser.consoleErrors()).isEmpty();
         }
@@ -126,7 +128,7 @@ class SyncPageTest {
         sara.run("stop").expect(0);
         Files.writeString(saras.resolve(DRAFT), "by Sara");
         Files.writeString(sams.resolve(DRAFT), "by Sam");
-        await().atMost(Fileswarm.TIMEOUT).until(() -> sam.run("status").err().contains("up to date (v3)"));
+        await().atMost(Fileswarm.TIMEOUT).until(() -> sam.run("status").err().contains("only here (v4)"));
         network.peer("sara");
 
         browser.await(ROW, "1 conflict");
@@ -141,6 +143,26 @@ class SyncPageTest {
 
         awaitText(saras.resolve(DRAFT), "by Sara");
         browser.awaitGone("main", "Compare");
+    }
+
+    private void answerHeldDeletion() throws IOException {
+        await().atMost(Fileswarm.TIMEOUT).until(() -> sam.run("status").err().contains("up to date"));
+        for (String name : List.of(DRAFT, "notes.txt")) Files.delete(sams.resolve(name));
+        Files.writeString(sams.resolve(".env"), "PASSWORD=1");
+        browser.await(".notice", "would delete 2 files on every machine");
+        browser.await(".notice p", "which may be secret; a line in .fileswarmignore");
+        browser.assertPresentable("agent-synced-deletion");
+
+        browser.click(".notice button", "Bring them back");
+        awaitText(sams.resolve(DRAFT), "by Sara");
+        awaitText(sams.resolve("notes.txt"), "Sam's");
+        browser.awaitGone(".notice", "would delete");
+
+        for (String name : List.of(DRAFT, "notes.txt")) Files.delete(sams.resolve(name));
+        browser.click(".notice button", "Delete 2 files");
+        await().atMost(Fileswarm.TIMEOUT).until(() -> Files.notExists(saras.resolve(DRAFT)));
+        assertThat(saras.resolve(".env")).doesNotExist();
+        Files.delete(sams.resolve(".env"));
     }
 
     /** People who take turns: Review leads to the update, and so does Download. */

@@ -77,7 +77,6 @@ import dev.fileswarm.agent.tracker.presence.Presence;
 import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.agent.tracker.presence.PresenceListeners;
 import dev.fileswarm.agent.watch.WatchTiming;
-import dev.fileswarm.agent.watch.Watches;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -364,6 +363,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public FetchReport fetch(FetchRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
         noteClockSkew(told);
+        watches().syncs().exportAll();
         return jobs.start(request, told).await();
     }
 
@@ -405,6 +405,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public HistoryService history() {
+        watches().syncs().exportAll();
         return services.history();
     }
 
@@ -476,7 +477,7 @@ public final class Agent implements AgentService, AutoCloseable {
         return listings.finish();
     }
 
-    Watches watches() {
+    KeptFolders watches() {
         return services.trees().watched();
     }
 

@@ -51,14 +51,17 @@ import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
+import dev.fileswarm.agent.sync.SyncParts;
+import dev.fileswarm.agent.sync.Syncs;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.presence.Announcer;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
-import dev.fileswarm.agent.watch.SyncParts;
+import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 import dev.fileswarm.agent.watch.WatchParts;
 import dev.fileswarm.agent.watch.Watches;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -163,18 +166,24 @@ record DownloadServices(
                 storage.catalogue(), targets, formerFiles, unfinished, line, storage.shares()::seeded, log::say));
 
         TreeEstimates estimates = new TreeEstimates(indexes, held, restorer);
-        SyncParts sync = new SyncParts(
-                settings.name(),
-                artifacts,
+        Path store = settings.file(HomeFile.STORE);
+        RolloutWatches tagEvents = network.feed().watches();
+        SyncParts syncParts = new SyncParts(
                 network.tracker(),
-                network.feed().watches(),
-                indexes,
-                estimates,
-                recorder.store(),
-                (request, listener) -> jobs.start(request, listener).await());
-        Watches watches = opened.add(new Watches(
-                new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log, sync),
-                settings.file(HomeFile.STORE)));
+                tagEvents,
+                transfers,
+                storage.fileHashes(),
+                indexes.chains(),
+                publisher,
+                recorder,
+                settings.room(),
+                storage.work(),
+                log);
+        KeptFolders watches = new KeptFolders(
+                opened.add(new Watches(
+                        new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log, tagEvents),
+                        store)),
+                opened.add(new Syncs(syncParts, store)));
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,

@@ -16,7 +16,6 @@ import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
-import dev.fileswarm.agent.watch.Watches;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +51,7 @@ record HeldContent(
     }
 
     /** Changes nothing, and fails where {@link #withdraw} would. */
-    Withdrawal preview(List<String> words, Watches watches) throws AgentException {
+    Withdrawal preview(List<String> words, KeptFolders watches) throws AgentException {
         List<String> ofTrees = ofTrees(words, watches);
         List<Share> offers = shares.namedBy(ofOffers(words, watches));
         List<Share> watched = watches.namedBy(ofTrees);
@@ -74,7 +73,8 @@ record HeldContent(
     }
 
     /** The links go first, so that a command which a crash has cut short can be repeated. */
-    List<Share> withdraw(List<String> words, Watches watches, GuestLinkStore links) throws AgentException, IOException {
+    List<Share> withdraw(List<String> words, KeptFolders watches, GuestLinkStore links)
+            throws AgentException, IOException {
         links.revoke(preview(words, watches)::ends);
         List<String> ofTrees = ofTrees(words, watches);
         List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers(words, watches)));
@@ -87,19 +87,19 @@ record HeldContent(
         return withdrawn;
     }
 
-    private List<String> ofOffers(List<String> words, Watches watches) {
+    private List<String> ofOffers(List<String> words, KeptFolders watches) {
         return words.stream().filter(word -> meansOffer(word, watches)).toList();
     }
 
     /** A path means everything below it. */
-    private List<String> ofTrees(List<String> words, Watches watches) {
+    private List<String> ofTrees(List<String> words, KeptFolders watches) {
         return words.stream()
                 .filter(word -> PathNames.current().isAbsolute(word) || !meansOffer(word, watches))
                 .toList();
     }
 
     /** A name or id that means both an offer and a tree means the offer. */
-    private boolean meansOffer(String word, Watches watches) {
+    private boolean meansOffer(String word, KeptFolders watches) {
         return !(watches.has(word) || new NamedTrees(trees).has(word)) || shares.has(word);
     }
 

@@ -44,7 +44,6 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
-import dev.fileswarm.agent.watch.Watches;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -64,7 +63,7 @@ record Trees(
         SharedTrees shared,
         TreePublisher publisher,
         TreeRemover remover,
-        Watches watched,
+        KeptFolders watched,
         Artifacts artifacts,
         TreeIndexes indexes,
         TreeEstimates estimates,
@@ -97,13 +96,13 @@ record Trees(
     @Override
     public SyncPreview previewSync(SyncRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return watched.previewSync(request, listener);
+        return watched.syncs().preview(request, watched.list(), listener);
     }
 
     @Override
     public void reviewSync(SyncRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        watched.reviewSync(request, listener);
+        watched.syncs().review(request, watched.list(), listener);
     }
 
     @Override
@@ -114,12 +113,13 @@ record Trees(
     @Override
     public PushPreview previewPush(PushRequest request, PushPreview.EntryListener entries, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return watched.preview(request, entries, listener);
+        return watched.watches().preview(request, entries, listener);
     }
 
     @Override
     public UpdatePreview previewUpdate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        watched.syncs().exportAll();
         return estimates.preview(request, listener);
     }
 
@@ -140,6 +140,7 @@ record Trees(
 
     @Override
     public TreeChanges edits(FolderStatus folder) throws AgentException, IOException, InterruptedException {
+        watched.syncs().exportAll();
         return shared.workingCopies().edits(folder);
     }
 
@@ -300,13 +301,23 @@ record Trees(
     }
 
     @Override
+    public long takeBackDeletions(String folder, String path) throws AgentException, IOException, InterruptedException {
+        return watched.syncs().takeBackDeletions(Path.of(folder), path);
+    }
+
+    @Override
     public boolean followsChain(RolloutRequest request) throws AgentException, IOException {
         return publisher.chainOf(targetOf(request)).isPresent();
     }
 
     private TagChange rollBackChain(ChainWriter chain, PushTarget target, boolean further)
             throws AgentException, IOException, InterruptedException {
+        watched.syncs().exportAll();
         ArtifactVersion restored = chain.rollbackTarget(target, further);
+        if (restored.files() == 0)
+            throw ErrorCode.NO_PREVIOUS_VERSION.exception(
+                    restored.reference() + " has no files, so a rollback to it would empty the folder",
+                    "delete the files instead");
         if (!history.isObtainable(restored))
             throw ErrorCode.NO_SOURCE.exception(
                     "the tag has not moved, because " + restored.reference()

@@ -17,7 +17,6 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
-import dev.fileswarm.agent.watch.Watches;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 /** Decides which folders of this machine take guests' files, and shares what arrives. */
 @NullMarked
 record UploadFolders(
-        AgentSettings settings, Shares shares, Watches watches, Subscriptions subscriptions, AgentLog inbox)
+        AgentSettings settings, Shares shares, KeptFolders watches, Subscriptions subscriptions, AgentLog inbox)
         implements UploadHost {
     /** Checks the folder of a new link. */
     GuestLinkRecord.Drop accept(GuestLinkRequest.Upload wanted) throws AgentException, IOException {

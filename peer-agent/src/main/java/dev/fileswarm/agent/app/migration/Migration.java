@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.history.store.FolderMigration;
+import dev.fileswarm.agent.sync.store.SyncMigration;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -44,6 +45,14 @@ enum Migration {
                     if (Files.exists(former)) DurableFiles.rename(former, lease.resolve("active.json"));
                 }
             }
+        }
+    },
+
+    /** Release 0.9.0 stored a sync as a watch with a role. */
+    SYNCS_WITH_TABLES {
+        @Override
+        void run(Path home) throws IOException {
+            SyncMigration.run(HomeFile.STORE.in(home));
         }
     };
 

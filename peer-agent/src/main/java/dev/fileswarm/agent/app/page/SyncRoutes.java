@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.history.ConflictSide;
+import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,6 +63,14 @@ record SyncRoutes(AgentService agent, PathGuard guard) {
         }
     }
 
+    /** The answer to the deletions that a sync holds. */
+    record Answer(String path, ArtifactId artifact, boolean confirms) {
+        Answer {
+            Objects.requireNonNull(path);
+            Objects.requireNonNull(artifact);
+        }
+    }
+
     /** @param user the machine whose side the copy is */
     record Sides(String user, Side original, Side copy) {}
 
@@ -77,6 +86,7 @@ record SyncRoutes(AgentService agent, PathGuard guard) {
                 Sync.class,
                 (sync, events, _) -> agent.trees().previewSync(requestFor(sync), events::accept));
         api.stream("syncs", Sync.class, (sync, events, _) -> start(requestFor(sync), events::accept));
+        api.action("syncs/deletions", Answer.class, this::answer);
         api.call("conflicts", Conflict.class, this::sidesOf);
         api.action("conflicts/settle", Conflict.class, this::settle);
     }
@@ -100,6 +110,30 @@ record SyncRoutes(AgentService agent, PathGuard guard) {
         WatchStatus status = agent.trees().sync(request, listener);
         SyncInvitation.to(status).announce(agent, request).forEach(text -> listener.on(new AgentEvent.Warning(text)));
         return status;
+    }
+
+    private void answer(Answer answer) throws AgentException, IOException, InterruptedException {
+        WatchStatus sync = agent.trees().watches().stream()
+                .filter(watch -> watch.sync() != null
+                        && watch.path().equals(answer.path())
+                        && watch.artifact().equals(answer.artifact()))
+                .findFirst()
+                .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(answer.path() + " is no longer synced", ""));
+        if (!answer.confirms()) {
+            agent.trees().takeBackDeletions(sync.path(), "");
+            return;
+        }
+        PushTarget target = PushTarget.parse(sync.artifact() + ":" + sync.tag());
+        agent.trees()
+                .sync(
+                        new SyncRequest(
+                                sync.path(),
+                                target,
+                                List.of(),
+                                List.of(),
+                                false,
+                                List.of(Finding.Kind.DELETION.word())),
+                        _ -> {});
     }
 
     private Sides sidesOf(Conflict conflict) throws AgentException, IOException, InterruptedException {

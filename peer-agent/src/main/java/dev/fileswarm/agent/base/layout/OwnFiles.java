@@ -26,6 +26,9 @@ public final class OwnFiles {
     /** Starts the name of a folder in which history keeps files on another disk than the home's. */
     public static final String SHELF_PREFIX = ".fileswarm-history.";
 
+    /** Starts the names of the marker and the staging folder in a synced folder. */
+    public static final String SYNC_PREFIX = ".fileswarm-sync";
+
     private OwnFiles() {}
 
     /** Whether the path is one of them, or lies below one. */
@@ -39,6 +42,7 @@ public final class OwnFiles {
         String text = path.toString(); // several times faster than getFileName, and a scan asks for every entry
         String name = text.substring(text.lastIndexOf(File.separatorChar) + 1);
         return name.startsWith(SHELF_PREFIX)
+                || name.startsWith(SYNC_PREFIX)
                 || (isNameInHome(name) && isHome(path.resolveSibling("")))
                 || (OF_TRACKER.contains(name) && isTrackerFolder(path.resolveSibling("")));
     }

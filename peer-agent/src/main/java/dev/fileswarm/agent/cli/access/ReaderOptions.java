@@ -72,8 +72,10 @@ public final class ReaderOptions {
     }
 
     public static String describe(ReaderList list) {
-        String others =
-                list.readers().isEmpty() ? " and its writers" : ", its writers and " + String.join(", ", names(list));
+        List<String> readers = names(list).stream()
+                .filter(name -> !name.equals(list.owner().toString()))
+                .toList();
+        String others = readers.isEmpty() ? " and its writers" : ", its writers and " + String.join(", ", readers);
         return list.owner() + "/" + list.name() + " is private: only " + list.owner() + others + " can read it";
     }
 

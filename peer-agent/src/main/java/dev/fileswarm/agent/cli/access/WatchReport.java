@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.KeptFolders;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
@@ -11,7 +12,6 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.watch.Watches;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map
 
     /** Asks the running agent. Without one, the stored watches are idle. */
     public static WatchReport of(Invocation invocation) throws IOException {
-        List<String> stored = Watches.storedPaths(invocation.home().file(HomeFile.STORE));
+        List<String> stored = KeptFolders.storedPaths(invocation.home().file(HomeFile.STORE));
         Optional<AgentService> agent = invocation.agent().running();
         List<WatchStatus> running = List.of();
         try {
@@ -72,7 +72,8 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map
     public Map<String, Object> print(Output output) {
         for (WatchStatus watch : watches) {
             if (watch.isOvertaken()) watch.warning().ifPresent(output::note);
-            else watch.warning().ifPresentOrElse(output::warn, () -> output.note(watch.summary()));
+            else if (watch.problem() == null) output.note(watch.summary());
+            else watch.warnings().forEach(output::warn);
             watch.recent().stream()
                     .limit(MAX_CHANGES)
                     .forEach(change -> output.note(change.summary() + ", at "

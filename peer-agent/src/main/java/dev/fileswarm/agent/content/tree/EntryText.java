@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,16 @@ public final class EntryText {
             case TreeEntry.Link link -> "l" + link.target();
             case TreeEntry.File file -> (file.isExecutable() ? "x" : "f") + file.content();
         };
+    }
+
+    public static String ofChange(@Nullable PathEntry entry) {
+        return of(
+                switch (entry) {
+                    case null -> null;
+                    case PathEntry.Folder _ -> new TreeEntry.Folder("");
+                    case PathEntry.Link link -> new TreeEntry.Link("", link.target());
+                    case PathEntry.File file -> new TreeEntry.File("", file.isExecutable(), file.content(), 0, 0);
+                });
     }
 
     /** A file gets no place in a body. */

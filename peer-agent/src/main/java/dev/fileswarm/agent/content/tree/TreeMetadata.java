@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,19 +93,5 @@ public record TreeMetadata(Path folder) {
         return standIns()
                 .resolve(Digest.of(Digest.newSha256().digest(path.getBytes(StandardCharsets.UTF_8)))
                         .toString());
-    }
-
-    public Deferral readDeferral() throws IOException {
-        return Files.exists(deferral()) ? StoredJson.read(deferral(), Deferral.class) : Deferral.NONE;
-    }
-
-    public void writeDeferral(Deferral paths) throws IOException {
-        if (!paths.isEmpty())
-            Files.writeString(
-                    deferral(), StoredJson.text(paths), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-    }
-
-    private Path deferral() {
-        return folder.resolve("deferred.json");
     }
 }

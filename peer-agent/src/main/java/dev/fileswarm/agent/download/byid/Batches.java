@@ -29,6 +29,7 @@ final class Batches<P> {
         /** The files that it has failed to deliver, whatever it lists. */
         final BitSet failed = new BitSet();
 
+        boolean isUnlisted;
         int owedBatches;
         long owedBytes;
     }
@@ -51,8 +52,15 @@ final class Batches<P> {
         return peers.putIfAbsent(peer, new PeerState()) == null;
     }
 
+    /** The peer is asked for no file until it has {@linkplain #lists listed} some. One that has gone offline unnoticed then delays none. */
+    void awaitList(P peer) {
+        stateOf(peer).isUnlisted = true;
+        stateOf(peer).lacking.set(0, sizes.length);
+    }
+
     /** The peer is asked no more. */
     void leave(P peer) {
+        stateOf(peer).isUnlisted = false;
         lacks(peer, 0, sizes.length);
     }
 
@@ -105,6 +113,7 @@ final class Batches<P> {
     /** Records what a peer says about a file now. */
     void lists(P peer, int file, boolean isHeld) {
         PeerState state = stateOf(peer);
+        state.isUnlisted = false;
         state.lacking.set(file, !isHeld || state.failed.get(file));
     }
 
@@ -130,7 +139,9 @@ final class Batches<P> {
     /** Whether all requests have ended, and every peer lacks every pending file. */
     boolean isExhausted() {
         return owedBatches == 0
-                && peers.values().stream().allMatch(state -> pending.stream().allMatch(state.lacking::get));
+                && peers.values().stream()
+                        .allMatch(state ->
+                                pending.stream().allMatch(file -> !state.isUnlisted && state.lacking.get(file)));
     }
 
     private PeerState stateOf(P peer) {

@@ -203,6 +203,14 @@ public final class FileFetch implements AutoCloseable {
         return List.copyOf(running.values());
     }
 
+    /** The bytes of a large file that its running download has received; 0 if none is running. */
+    public long receivedBytes(ContentId id) {
+        return running.keySet().stream()
+                .filter(part -> part.content().equals(id))
+                .mapToLong(PartFile::receivedBytes)
+                .sum();
+    }
+
     public long bytesUnderWay() {
         return running.values().stream().mapToLong(AgentEvent.Progress::bytes).sum();
     }

@@ -19,7 +19,7 @@ public record FileOrigin(
         return FileHold.idOf(artifact, scope);
     }
 
-    Transfers.Detour detour() {
+    public Transfers.Detour detour() {
         return new Transfers.Detour(id(), checkpoint == null ? List.of(id()) : List.of(id(), checkpoint));
     }
 }

@@ -33,7 +33,7 @@ final class SmallFileFetch {
     private static final Duration FIRST_LIST_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_LIST_PAUSE = Duration.ofMillis(500);
 
-    /** For less than this, asking who has what would take longer than asking the wrong peer. */
+    /** Less than this has arrived before a second peer could help. */
     private static final long MIN_LISTED_BYTES = 1 << 20;
 
     /** While nothing arrives, the tracker is asked for further holders this often. Machines that fetch the same files call by themselves. */
@@ -95,7 +95,12 @@ final class SmallFileFetch {
             if (!batches.join(link)) continue;
             for (int count = 0; count < Math.min(THREADS_PER_LINK, files.size()); count++)
                 threads.execute(() -> work(() -> fetchFrom(link)));
-            if (totalBytes >= MIN_LISTED_BYTES) threads.execute(() -> work(() -> listAt(link)));
+            if (links.size() > 1) {
+                batches.awaitList(link);
+                threads.execute(() -> work(() -> listAt(link, Duration.ZERO)));
+            } else if (totalBytes >= MIN_LISTED_BYTES) {
+                threads.execute(() -> work(() -> listAt(link, FIRST_LIST_PAUSE)));
+            }
         }
     }
 
@@ -170,14 +175,17 @@ final class SmallFileFetch {
         return false;
     }
 
-    /** Keeps asking a peer which of the files it has, as long as there is a choice of peers. */
-    private void listAt(FileLink link) throws InterruptedException {
+    /** Keeps asking a peer which of the files it has. */
+    private void listAt(FileLink link, Duration firstPause) throws InterruptedException {
+        Thread.sleep(firstPause);
+        while (firstPause.isPositive() && swarm.links().size() < 2) Thread.sleep(FIRST_LIST_PAUSE);
         boolean hasListed = false;
         for (Duration pause = FIRST_LIST_PAUSE; ; Thread.sleep(pause)) {
-            if (swarm.links().size() < 2) continue;
             int[] asked;
             synchronized (this) {
-                asked = hasListed ? batches.worthListing(link) : batches.pending();
+                asked = hasListed
+                        ? batches.worthListing(link)
+                        : IntStream.range(0, files.size()).toArray();
             }
             if (asked.length == 0) continue;
             try (FileLink.Answer answer = link.ask(FilesRequest.Kind.LIST, idsOf(asked))) {
@@ -189,6 +197,7 @@ final class SmallFileFetch {
                         ? Collections.min(List.of(pause.plus(FIRST_LIST_PAUSE), MAX_LIST_PAUSE))
                         : FIRST_LIST_PAUSE;
             } catch (FileLink.Unanswered e) {
+                pause = pauseAfter(link, e);
                 if (e.retryAfter().isEmpty()) return;
             }
         }

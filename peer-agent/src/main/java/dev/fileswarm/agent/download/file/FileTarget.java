@@ -141,7 +141,7 @@ public final class FileTarget implements JobTarget {
         if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) return false;
         FileUsage usage = FileUsage.current();
         usage.expect(Stream.of(target));
-        FilesInUse files = new FilesInUse(usage, /* base= */ null);
+        FilesInUse files = FilesInUse.among(_ -> false, usage);
         boolean isInUse = files.contains(request.fileName(), target);
         files.requireKnown(target);
         return isInUse;

@@ -45,7 +45,7 @@ final class JobStore {
 
     /** Writes the whole record in one commit, so that a crash cannot pair a request with the entry of another. */
     void save(JobRecord job) {
-        if (job.request().destination().runsByItself()) return; // after a restart, its sync may want another version
+
         FetchRequest request = job.request().pausedAfter(null); // resuming fetches the rest
         FetchRequest plain = FetchRequest.whole(request.contentId(), request.folderPath(), request.fileName());
         Map<String, String> values = new HashMap<>();

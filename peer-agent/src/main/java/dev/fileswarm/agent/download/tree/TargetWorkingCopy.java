@@ -20,7 +20,6 @@ import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.folder.served.HeldTrees;
-import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.FolderEvent;
 import dev.fileswarm.agent.folder.working.KnownVersion;
@@ -116,21 +115,15 @@ final class TargetWorkingCopy implements Closeable {
         if (request.destination().force()) return UpdateRules.FORCED;
         if (checkout == null) return UpdateRules.DOWNLOADED;
         if (ancestor != null) return UpdateRules.PUSHED;
-        return checkout.rulesFor(part.version(), request.destination().runsByItself());
-    }
-
-    /** Whether the base is one whole version, whose differences from the next are all that an update has to look at. */
-    boolean hasWholeBase() {
-        return checkout != null && checkout.version().isPresent() && checkout.isWhole();
+        return checkout.rulesFor(part.version());
     }
 
     /** Fails if the plan would lose the user's data, and names the files. */
     void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
         // This spares a person the wait for the download. The check that counts is made just before the placement.
-        if (!request.destination().runsByItself()) checkWriters(plan, /* mayDefer= */ false);
-        if (plan.conflicts().count() == 0
-                || (request.destination().conflictLabel() != null
-                        && (plan.canKeepBoth() || request.destination().runsByItself()))) return;
+        checkWriters(plan);
+        if (plan.conflicts().count() == 0 || (request.destination().conflictLabel() != null && plan.canKeepBoth()))
+            return;
         String problem = "the update would overwrite or remove files in " + request.target();
         if (checkout != null && hasDiverged)
             problem = tree.reference() + " does not build on v" + checkout.protectedVersion()
@@ -144,14 +137,10 @@ final class TargetWorkingCopy implements Closeable {
                         + "move those files away and update again, or add --force to discard all your changes"));
     }
 
-    /** Fails if a program is writing a file that the plan replaces. That holds with {@code --force} too, since its later writes would be lost. A sync defers such files. */
-    private void checkWriters(UpdatePlan plan, boolean mayDefer) throws AgentException, IOException {
+    /** Fails if a program is writing a file that the plan replaces. That holds with {@code --force} too, since its later writes would be lost.  */
+    private void checkWriters(UpdatePlan plan) throws AgentException, IOException {
         PathList inUse = plan.filesInUse(FileUsage.current());
         if (inUse.count() == 0) return;
-        if (mayDefer
-                && request.destination().runsByItself()
-                && checkout != null
-                && plan.defer(inUse, StandIns.MAX_BYTES)) return;
         throw DiskProblems.of(new StoreException(
                 StoreException.Kind.EXISTS,
                 request.target(),
@@ -177,20 +166,11 @@ final class TargetWorkingCopy implements Closeable {
                 : held.folder(RealPaths.of(request.target()), tree.artifact()).lock();
     }
 
-    /**
-     * Call this with the {@link #lock}, before the first file of the target is replaced. Returns null if the target is created as a whole.
-     *
-     * @param mayDefer whether the caller can keep the new versions of files that are in use
-     */
+    /** Call this with the {@link #lock}, before the first file of the target is replaced. Returns null if the target is created as a whole. */
     @Nullable
-    Supersession beginUpdate(
-            @Nullable UpdatePlan plan,
-            boolean mayDefer,
-            Path indexFile,
-            HistoryRecorder history,
-            AgentListener listener)
+    Supersession beginUpdate(@Nullable UpdatePlan plan, Path indexFile, HistoryRecorder history, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        if (plan != null) checkWriters(plan, mayDefer);
+        if (plan != null) checkWriters(plan);
         if (checkout != null && ancestor != null)
             history.keepSuperseded(tree.artifact(), checkout, ancestor.droppedChanges(checkout, index));
         if (checkout != null && !isCurrent()) checkout.beginUpdate(part, indexFile);
@@ -198,7 +178,6 @@ final class TargetWorkingCopy implements Closeable {
         return history.begin(
                 new HistoryRecorder.Update(
                         tree.artifact(),
-                        tree.version(),
                         tree.scope().isPrivate(),
                         index,
                         plan,

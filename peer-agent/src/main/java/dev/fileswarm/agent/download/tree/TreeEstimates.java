@@ -88,9 +88,7 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees, Restorer h
                         heldTrees,
                         new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
             download.requireAcceptable(update.index());
-            return summary.of(
-                    update,
-                    update.examineTarget(history, /* mayFollowChanges= */ false).isUpToDate());
+            return summary.of(update, update.examineTarget(history).isUpToDate());
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }

@@ -30,7 +30,6 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.error.KeptFileDamagedException;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -154,25 +153,6 @@ public final class TreeTarget implements JobTarget {
 
     private JobResult update(TreeDownload download, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        try {
-            return update(download, request.destination().runsByItself(), job, listener);
-        } catch (FullPassNeeded e) {
-            log.debug("{} needs a full pass: {}", request.target(), e.getMessage());
-            return update(download, /* mayFollowChanges= */ false, job, listener);
-        }
-    }
-
-    /** An update from the list of changes has met a file that it took as unchanged, or has to hash all files anyway. */
-    private static final class FullPassNeeded extends IOException {
-        private static final long serialVersionUID = 1;
-
-        FullPassNeeded(Exception cause) {
-            super(cause.getMessage(), cause);
-        }
-    }
-
-    private JobResult update(TreeDownload download, boolean mayFollowChanges, JobControl job, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
 
         Optional<LeasedCopy> base = download.id().isChange() ? Optional.empty() : heldTrees.deltaBaseFor(request);
         HashingEvents hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
@@ -182,7 +162,7 @@ public final class TreeTarget implements JobTarget {
                         request, download, lease.index(), heldTrees, hashing.as(StepProgress.SEARCHING));
                 Library.Registration _ = fetcher.reserve(request, update, lease.index(), job, listener)) {
             download.requireAcceptable(update.index());
-            TreePlan.Findings findings = update.examineTarget(history, mayFollowChanges);
+            TreePlan.Findings findings = update.examineTarget(history);
             TreeSeeder.Arrival arrival = arrivalOf(update);
             if (!findings.isUpToDate()) seeder.forgetDeleted(request.target());
             TreePlan plan = TreePlan.choose(
@@ -222,7 +202,7 @@ public final class TreeTarget implements JobTarget {
         history.recorder()
                 .received(request.tree(), update.isWhole(), indexes.fileOf(request.tree()), update::readModes);
         update.reportUnstored(listener);
-        if (request.destination().runsByItself() && !update.mayMixVersions()) return new JobResult(report, true);
+
         update.reportEdits(listener);
         if (update.mayMixVersions() || request.destination().deletesExtras()) {
             TreeReport tree = history.settleExtras(
@@ -304,18 +284,13 @@ public final class TreeTarget implements JobTarget {
                 });
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.NO_SOURCE)) throw e;
-                if (update.followsChanges()) throw new FullPassNeeded(e);
             }
             try (AssembledTree tree = history.assemble(
                             request, update.index(), update.filter(), update.plan(), job.cancellable(listener));
                     KeyedLock.Held _ = update.targetCopy().lock()) {
                 try (Supersession supersession = update.targetCopy()
-                        .beginUpdate(
-                                update.plan(),
-                                /* mayDefer= */ false,
-                                arrival.indexFile(),
-                                history.recorder(),
-                                listener)) {
+                        .beginUpdate(update.plan(), arrival.indexFile(), history.recorder(), listener)) {
+
                     tree.place(supersession == null ? null : supersession.displacement());
                     update.targetCopy().settle(supersession);
                 }
@@ -336,17 +311,10 @@ public final class TreeTarget implements JobTarget {
                 FetchRequest.Tree attempt, Optional<LeasedCopy> base, AgentListener events, long earlierWireBytes)
                 throws AgentException, IOException, InterruptedException {
             FileProgress files = new FileProgress(update.index(), arrival.present());
-            try {
-                JobResult ofBody = request.tree().id().isChange()
-                        ? fetcher.fetchByFile(attempt, update, files, job, events, this::place)
-                        : fetcher.fetch(attempt, update, base, files, job, events, this::place);
-                return ofBody.isFinished() ? delivered(ofBody.report(), files, earlierWireBytes) : ofBody;
-            } catch (AgentException | StoreException e) {
-                boolean isKeptFile = e instanceof KeptFileDamagedException
-                        || (e instanceof StoreException disk && disk.kind() == StoreException.Kind.KEPT_FILE_DAMAGED);
-                if (isKeptFile && update.followsChanges()) throw new FullPassNeeded(e);
-                throw e;
-            }
+            JobResult ofBody = request.tree().id().isChange()
+                    ? fetcher.fetchByFile(attempt, update, files, job, events, this::place)
+                    : fetcher.fetch(attempt, update, base, files, job, events, this::place);
+            return ofBody.isFinished() ? delivered(ofBody.report(), files, earlierWireBytes) : ofBody;
         }
 
         private void place(
@@ -363,8 +331,8 @@ public final class TreeTarget implements JobTarget {
             long bytes = part.receivedBytes();
             events.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
             try (KeyedLock.Held _ = copy.lock();
-                    Supersession supersession = copy.beginUpdate(
-                            update.plan(), /* mayDefer= */ true, arrival.indexFile(), history.recorder(), events)) {
+                    Supersession supersession =
+                            copy.beginUpdate(update.plan(), arrival.indexFile(), history.recorder(), events)) {
                 if (supersession != null) staged.displaceInto(supersession.displacement());
                 part.finish(request.destination().force(), verified);
                 // The tree is in place, and pruning depends on its record, so a cancellation must not stop this.

@@ -16,7 +16,6 @@ import dev.fileswarm.agent.content.tree.staging.Preflight;
 import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
-import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.download.tree.TreePlan.Findings;
 import dev.fileswarm.agent.download.tree.TreePlan.Match;
 import dev.fileswarm.agent.download.tree.TreePlan.Selection;
@@ -110,13 +109,8 @@ final class TreeUpdate implements AutoCloseable {
         return filter().selectsAll() && index.rootPath().isEmpty();
     }
 
-    /**
-     * Compares an existing target with the tree, and fails if the download may not change it. Call this first.
-     *
-     * @param mayFollowChanges whether the paths that the version leaves alone need no look
-     */
-    Findings examineTarget(Restorer history, boolean mayFollowChanges)
-            throws AgentException, IOException, InterruptedException {
+    /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */
+    Findings examineTarget(Restorer history) throws AgentException, IOException, InterruptedException {
         Path target = request.target();
         boolean force = request.destination().force();
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
@@ -144,7 +138,7 @@ final class TreeUpdate implements AutoCloseable {
             ExistingTarget.requireNoFolder(target);
             return new Findings(Match.OUTDATED, selection(), false);
         }
-        plan = makePlan(former, mayFollowChanges);
+        plan = UpdatePlan.make(index, filter(), target, former, targetCopy.rules(), progress);
         targetCopy.requireNoConflict(plan);
         if (!plan.changesNothing()) return new Findings(Match.OUTDATED, selection(), false);
         boolean isRecorded = targetCopy.isCurrent()
@@ -153,29 +147,6 @@ final class TreeUpdate implements AutoCloseable {
                                 copy.record().tree().equals(download.tree().id()))
                         .isPresent();
         return new Findings(plan.leavesDifferences() ? Match.EDITED : Match.EQUAL, selection(), isRecorded);
-    }
-
-    /** A resumed update may have placed any file, and one that changes nothing has to prove the whole folder equal. */
-    private UpdatePlan makePlan(@Nullable BaseFiles former, boolean mayFollowChanges)
-            throws IOException, InterruptedException {
-        UpdateRules rules = targetCopy.rules();
-        if (mayFollowChanges
-                && former != null
-                && rules.keepsDeletions()
-                && targetCopy.hasWholeBase()
-                && isWhole()
-                && !index.isSingleFile()
-                && !request.left().exists()) {
-            UpdatePlan brief = UpdatePlan.fromChanges(index, request.target(), former, rules, progress)
-                    .orElse(null);
-            if (brief != null && !brief.changesNothing()) return brief;
-        }
-        return UpdatePlan.make(index, filter(), request.target(), former, rules, progress);
-    }
-
-    /** Whether the plan takes files as unchanged without a look. */
-    boolean followsChanges() {
-        return plan != null && plan.followsChanges();
     }
 
     private Selection selection() {

@@ -12,12 +12,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** Tells the user how a new copy on Windows differs from its version: it has no symbolic links, and some names are spelled differently. */
 @NullMarked
-final class UnstoredEntries {
+public final class UnstoredEntries {
     private static final int MAX_NAMED = 5;
 
     private UnstoredEntries() {}
 
-    static List<String> describe(Iterable<TreeEntry> entries, Platform platform) {
+    public static List<String> describe(Iterable<TreeEntry> entries, Platform platform) {
         if (platform.has(Ability.SYMBOLIC_LINKS) && platform.has(Ability.POSIX_NAMES)) return List.of();
         PathList.Builder linkPaths = new PathList.Builder();
         PathList.Builder respelledPaths = new PathList.Builder();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Restores the published bytes of files that are being rewritten or whose update is deferred, so that a new version can keep them. They lie in that version's
+ * Restores the published bytes of files that are being rewritten, so that a new version can keep them. They lie in that version's
  * {@link ServedCopyFolder}, and are served from there. Not thread-safe.
  */
 public final class StandIns {

@@ -6,7 +6,6 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
-import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -142,16 +141,6 @@ public final class TreeRemover {
             freed.add(version.number());
         }
         return freed;
-    }
-
-    /** Removes the versions that syncs have made, on whichever machine, except the newest. Does nothing unless this machine owns them. */
-    public synchronized void pruneSynced(Reference artifact, int keep) throws AgentException, IOException {
-        if (!removals.isOwn(artifact)) return;
-        Predicate<SignedVersion> isOfSync = version -> SyncMark.in(version.attributes()) == SyncMark.AUTOMATIC;
-        for (OldVersion version : removals.oldVersionsAmong(artifact, keep, isOfSync, uploads.get())
-                .reversed()) {
-            if (version.neededFor() == null) remove(version.reference(), /* untag= */ false);
-        }
     }
 
     /** An interrupt during the request would leave a snapshot that no later pruning finds. */

@@ -116,7 +116,7 @@ public final class TreeSeeder {
         add(arrival, patch, fetched, into -> {
             Files.copy(staged.metadata().blockHashes(), into.metadata().blockHashes());
             Files.copy(staged.metadata().identities(), into.metadata().identities());
-            staged.moveDeferredInto(into.metadata());
+
             if (manifest.isEmpty()) return;
             into.edges(manifest.get().content()).store(edges, staged::read);
             into.writeManifest(manifest.get());

@@ -44,7 +44,7 @@ public final class Allowances {
         return new Review(root.toString(), allowed, read(nameOf(source, artifact)));
     }
 
-    void rememberPush(Path source, ArtifactId artifact, Review review) {
+    public void rememberPush(Path source, ArtifactId artifact, Review review) {
         write(nameOf(source, artifact), review);
     }
 

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
 import dev.fileswarm.agent.content.store.Folders;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeChanges;
@@ -12,18 +11,15 @@ import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
-import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 
 /** A working copy whose base is open for one push, update or status. Not thread-safe. */
@@ -31,7 +27,6 @@ public final class Checkout implements Closeable {
     private final WorkingCopy copy;
     private final FolderHistory history;
     private final BitSet ownFiles;
-    private final Deferral deferral;
     private final BaseFiles base;
     private boolean isUpdating;
 
@@ -41,33 +36,13 @@ public final class Checkout implements Closeable {
         synchronized (copy) {
             this.history = copy.history();
             this.ownFiles = BaseChange.readOwn(copy.baseFiles());
-            this.deferral = copy.baseFiles().readDeferral();
+
             this.base = copy.openBase();
         }
     }
 
     public BaseFiles base() {
         return base;
-    }
-
-    /** The paths at which the folder lacks the version of its last part. */
-    public Deferral deferral() {
-        return deferral;
-    }
-
-    /** The deferred files, if programs are still writing all of them. Empty if the next update has something to do. */
-    public List<String> deferredFilesInUse() {
-        List<String> files = deferral.paths().stream()
-                .filter(path -> !(base.index().find(path).orElse(null) instanceof TreeEntry.Folder))
-                .toList();
-        FileUsage usage = FileUsage.current();
-        usage.expect(files.stream().map(path -> PathNames.current().locate(path(), path)));
-        FilesInUse inUse = new FilesInUse(usage, base);
-        return files.stream()
-                        .allMatch(
-                                path -> inUse.contains(path, PathNames.current().locate(path(), path)))
-                ? files
-                : List.of();
     }
 
     /** See {@link BaseChange#own}. */
@@ -91,7 +66,6 @@ public final class Checkout implements Closeable {
                 : Optional.empty();
     }
 
-    /** What a sync needs to know to choose its next step. */
     public Ancestry ancestry() {
         return new Ancestry(history.parts().stream().map(Part::version).toList(), history.known(), history.lineage());
     }
@@ -133,14 +107,9 @@ public final class Checkout implements Closeable {
         return history.protectedVersion();
     }
 
-    /**
-     * The rules for an update without {@code --force}. An empty folder is filled, since it may be a new disk.
-     *
-     * @param isSync whether a sync asks, which has made sure that the version may replace the base
-     */
-    public UpdateRules rulesFor(KnownVersion next, boolean isSync) throws IOException {
+    /** The rules for an update without {@code --force}. An empty folder is filled, since it may be a new disk. */
+    public UpdateRules rulesFor(KnownVersion next) throws IOException {
         if (!base.index().isSingleFile() && Folders.isVacant(copy.path())) return UpdateRules.DOWNLOADED;
-        if (isSync) return UpdateRules.SYNCED;
         if (history.lastPush() == null) return UpdateRules.DOWNLOADED;
         return history.divergesFrom(next) ? UpdateRules.DIVERGED : UpdateRules.PUSHED;
     }

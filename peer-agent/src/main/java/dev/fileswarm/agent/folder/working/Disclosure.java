@@ -111,7 +111,7 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         folder.changes()
                 .filter(ScannedFolder::isNew)
                 .map(EntryPair::any)
-                .forEachOrdered(entry -> rules.next(entry)
+                .forEachOrdered(entry -> rules.next(entry.path(), entry instanceof TreeEntry.Folder)
                         .filter(_ -> !wasPublished.test(entry))
                         .ifPresent(match -> byRule.computeIfAbsent(
                                         match.ignoreFile() == null

@@ -26,9 +26,6 @@ public sealed interface FolderEvent {
     enum Mode {
         CREATED,
         UPDATED,
-        OVERWRITTEN,
-
-        /** Nothing was written: an earlier version has become the base, so that the changes since then count as edits. */
-        REBASED
+        OVERWRITTEN
     }
 }

@@ -19,6 +19,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * count. Of another owner's artifact, one file is enough. An owner builds several artifacts from the same files, so there they must be half
  * of the bytes on either side.
  */
-final class PrivateContents {
+public final class PrivateContents {
     private static final Logger log = LoggerFactory.getLogger(PrivateContents.class);
 
     /** Bounds the memory. */
@@ -66,6 +67,8 @@ final class PrivateContents {
 
     /** Whether only half of a private artifact counts, which spares a sync reading the larger indexes at each save. */
     private final boolean needsHalf;
+
+    private final List<String> foundPaths = new ArrayList<>();
 
     private PrivateContents(
             Review review,
@@ -100,6 +103,18 @@ final class PrivateContents {
         if (bytes > 0)
             new PrivateContents(review, sources.self(), exposure, paths::get, bytes, isPrivate)
                     .search(sources, isOther);
+    }
+
+    /** Returns those of the new files of a private artifact that another one has too. */
+    public static List<String> find(PrivateFolders sources, Map<ContentId, String> files, ArtifactId artifact)
+            throws IOException {
+        Predicate<ArtifactId> isOther = other -> !other.equals(artifact);
+        long bytes = files.keySet().stream().mapToLong(ContentId::sizeBytes).sum();
+        if (bytes == 0 || isEmpty(sources, isOther)) return List.of();
+        PrivateContents search = new PrivateContents(
+                new Review(List.of()), sources.self(), "", files::get, bytes, /* needsHalf= */ true);
+        search.search(sources, isOther);
+        return search.foundPaths;
     }
 
     /** Searches the files of an offer. Hashes only those that have the size of a private file. */
@@ -197,6 +212,7 @@ final class PrivateContents {
 
     private boolean findAmong(ArtifactId artifact, Stream<ContentId> contents) {
         PathSample paths = PathSample.NONE;
+        List<String> all = new ArrayList<>();
         long foundBytes = 0;
         long allBytes = 0;
         boolean isTelling = false;
@@ -209,6 +225,7 @@ final class PrivateContents {
                             .matcher(TreePaths.name(PathNames.current().withSlashes(path)))
                             .matches()) continue;
             paths = paths.with(path);
+            all.add(path);
             foundBytes += content.sizeBytes();
             isTelling |= content.sizeBytes() >= MIN_TELLING_BYTES;
         }
@@ -218,6 +235,7 @@ final class PrivateContents {
                         && isTelling
                         && (2 * foundBytes >= sharedBytes || !artifact.owner().equals(self)));
         if (foundBytes == 0 || !isEvident) return false;
+        foundPaths.addAll(all);
         review.add(
                 Kind.PRIVATE,
                 paths,

@@ -30,10 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Compares a folder that is about to be pushed with the version that it would replace.
  *
  * @param signer the name under which this machine pushes
- * @param skipped a version that the push goes past on purpose, and so does not include; 0 for none
  */
-public record TagComparison(
-        ScannedFolder folder, WorkingCopies copies, PeerName signer, Versions versions, long skipped) {
+public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName signer, Versions versions) {
     /** Looks up what other machines have pushed. */
     public interface Versions {
         /** Empty if no online machine has the index. */
@@ -66,7 +64,7 @@ public record TagComparison(
         }
         Lineage merged = own.union(Lineage.of(current));
         if (current.tree().equals(folder.tree())) return merged;
-        if (current.number() == skipped) return own;
+
         if (history.equalsTree(current.tree()) || own.contains(current.number()))
             return buildingOn(merged, current, review);
 

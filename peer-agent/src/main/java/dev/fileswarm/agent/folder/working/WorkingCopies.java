@@ -8,7 +8,6 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
-import dev.fileswarm.agent.content.tree.staging.BaseMerge;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -222,7 +221,7 @@ public final class WorkingCopies {
         Optional<WorkingCopy> existing = recordedAt(path, artifact).filter(_ -> mode != FolderEvent.Mode.CREATED);
         if (existing.isPresent()) existing.get().apply(event, files, nextSequence());
         else add(path, artifact, FolderHistory.NONE, event, files);
-        if (mode == FolderEvent.Mode.UPDATED || mode == FolderEvent.Mode.REBASED) return;
+        if (mode == FolderEvent.Mode.UPDATED) return;
         // This artifact's files would pass for edits of another. An overwritten folder may still have private or pushed
         // files.
         for (WorkingCopy other : copies) {
@@ -239,13 +238,6 @@ public final class WorkingCopies {
             files.write(scratch.files());
             record(path, artifact, event, WorkingCopy.synced(scratch.files()));
         }
-    }
-
-    /** Makes an earlier version the base of an open working copy. The caller holds the folder's lock. */
-    public void rebase(Checkout checkout, ArtifactId artifact, KnownVersion ancestor, Path index)
-            throws IOException, InterruptedException {
-        FolderEvent event = new FolderEvent.Downloaded(Part.whole(ancestor), null, FolderEvent.Mode.REBASED);
-        record(checkout.path(), artifact, event, into -> BaseMerge.rebase(checkout.base(), index, into));
     }
 
     /** Records that an update to a part was cut short. */

@@ -6,7 +6,6 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -195,27 +194,15 @@ final class WorkingCopy {
         BaseChange change = changeTo(based, event);
         change.writeOwn(metadata(based.base()));
         List<PastUpdate> updates = new ArrayList<>(state.updates());
-        // The folder differs from the new base on purpose, which must not pass for a restored backup.
-        if (event instanceof FolderEvent.Downloaded download && download.mode() == FolderEvent.Mode.REBASED)
-            updates.clear();
-        else if (!change.sample().isEmpty())
+        if (!change.sample().isEmpty())
             updates.addFirst(new PastUpdate(history().parts(), state.base(), change.sample()));
         commit(based.remembering(
                 event instanceof FolderEvent.Pushed ? LeftOut.read(files).after(state.leftOut()) : state.leftOut(),
                 updates.stream().limit(PastUpdate.MAX_KEPT).toList()));
     }
 
-    /** Of the former parts, a deferral keeps the oldest, whose lineage all paths include. */
     private State withBase(State current, FolderHistory next, TreeMetadata files)
             throws IOException, InterruptedException {
-        Deferral deferral = files.readDeferral();
-        if (!deferral.isEmpty() && !state.base().isEmpty())
-            return merge(
-                    current,
-                    next.withParts(
-                            List.of(history().parts().getFirst(), next.parts().getLast())),
-                    files,
-                    (base, version, into) -> BaseMerge.afterDeferral(base, version, deferral, into));
         return next.parts().size() == 1
                 ? current.with(next, link(files), null)
                 : merge(current, next, files, BaseMerge::afterDownload);

@@ -260,7 +260,6 @@ public final class Restorer {
             throws IOException, InterruptedException {
         HistoryRecorder.Update update = new HistoryRecorder.Update(
                 excerpt.held().artifact(),
-                /* number= */ 0,
                 excerpt.isPrivate(),
                 excerpt.index(),
                 plan,

@@ -37,7 +37,6 @@ final class HistoryBudget {
     private final InstantSource time;
     private final HistoryClock clock;
     private final Supplier<List<Pin>> pins;
-    private Supplier<Set<Reference>> ancestors = Set::of;
 
     /** Null until it is needed. */
     private @Nullable Count count;
@@ -79,10 +78,6 @@ final class HistoryBudget {
         this.time = time;
         this.clock = clock;
         this.pins = pins;
-    }
-
-    void keepListing(Supplier<Set<Reference>> versions) {
-        ancestors = versions;
     }
 
     private Count count() throws IOException {
@@ -212,7 +207,7 @@ final class HistoryBudget {
     }
 
     private Retention retention() throws IOException {
-        Set<Reference> pinnedVersions = new HashSet<>(ancestors.get());
+        Set<Reference> pinnedVersions = new HashSet<>();
         Set<String> pinnedContents = new HashSet<>();
         for (Pin pin : Set.copyOf(pins.get())) {
             pinnedVersions.add(pin.version().reference());

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,12 +104,25 @@ final class HistoryFolder {
     VersionStep record(ArtifactVersion version, VersionStep.Holding holding, Path index, long clockMillis)
             throws IOException {
         link(index, version.tree().toString());
-        VersionStep step = stepTo(version, holding, index, clockMillis);
-        append(new HistoryLog(version.artifact(), List.of(step), List.of(), Map.of()));
-        TreeId previous = step.previous();
+        return append(List.of(stepTo(version, holding, index, clockMillis))).getFirst();
+    }
+
+    /** The same for steps that lead to each other. The first keeps its way back only if that leads to the last recorded version. */
+    List<VersionStep> record(List<VersionStep> series, Path index) throws IOException {
+        link(index, series.getLast().version().tree().toString());
+        List<VersionStep> former = records().steps();
+        List<VersionStep> steps = new ArrayList<>(series);
+        if (former.isEmpty() || !steps.getFirst().leadsTo(former.getLast()))
+            steps.set(0, steps.getFirst().first());
+        return append(steps);
+    }
+
+    private List<VersionStep> append(List<VersionStep> steps) throws IOException {
+        append(new HistoryLog(steps.getFirst().version().artifact(), steps, List.of(), Map.of()));
+        TreeId previous = steps.getFirst().previous();
         if (previous != null && anchorsOf(records()).noneMatch(previous::equals))
             Files.deleteIfExists(fileOf(previous.toString()));
-        return step;
+        return steps;
     }
 
     private VersionStep stepTo(ArtifactVersion version, VersionStep.Holding holding, Path index, long clockMillis)

@@ -6,13 +6,14 @@ import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
-import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,11 +99,6 @@ public final class HistoryStore {
         return size.isOn();
     }
 
-    /** Names versions whose indexes stay, whatever their age. Their files do not. The supplier must not block. */
-    public synchronized void keepListing(Supplier<Set<Reference>> versions) {
-        budget.keepListing(versions);
-    }
-
     /** The budget on a disk of any size. Other machines can be expected to have as much. */
     public long minBudgetBytes() {
         return size.minBytes();
@@ -183,6 +179,36 @@ public final class HistoryStore {
                 new HistoryLog(version.artifact(), List.of(step), List.of(), Map.of()),
                 KeptFile.HOME,
                 former.isEmpty() ? 0 : Retention.costOf(step));
+    }
+
+    /**
+     * A version, and how it differs from the one before.
+     *
+     * @param undo the {@link EntryText} that the earlier version had at each path that differs
+     */
+    public record Successor(ArtifactVersion version, TreeId previous, Map<String, String> undo) {}
+
+    /** As {@link #record}, for versions that follow each other. The index is that of the last one. */
+    public synchronized void record(List<Successor> series, Path index) throws IOException {
+        ArtifactId artifact = series.getFirst().version.artifact();
+        PrivateFiles.createFolder(root);
+        long nowMillis = clock.millis();
+        List<VersionStep> steps = folders.of(artifact)
+                .record(
+                        series.stream()
+                                .map(next -> new VersionStep(
+                                        next.version.withoutCopyCount(),
+                                        VersionStep.Holding.WHOLE,
+                                        nowMillis,
+                                        0,
+                                        next.previous,
+                                        next.undo))
+                                .toList(),
+                        index);
+        budget.add(
+                new HistoryLog(artifact, steps, List.of(), Map.of()),
+                KeptFile.HOME,
+                steps.stream().mapToLong(Retention::costOf).sum());
     }
 
     /** Sets the modes of a recorded version. They become durable with the next record; a version that loses them is restored as private. */

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.platform.mounts;
 
 import dev.fileswarm.agent.platform.Platform;
+import dev.fileswarm.agent.platform.files.FileStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,6 +21,17 @@ public interface MountTable {
 
     static MountTable current() {
         return of(Platform.current());
+    }
+
+    /** As {@link #has}, but this also wakes an automounter, and accepts the Btrfs subvolumes that an old record lists as mounts. */
+    static boolean isMounted(Path realPath) {
+        try {
+            if (FileStatus.of(realPath).device()
+                    != FileStatus.of(realPath.resolveSibling(".")).device()) return true;
+        } catch (IOException missing) {
+            // The table may still have it.
+        }
+        return current().has(realPath);
     }
 
     /** Whether something is mounted at the path. */

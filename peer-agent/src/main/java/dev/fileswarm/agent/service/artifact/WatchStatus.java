@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.event.NotPrinted;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param behind the tag's version if the folder lacks it; otherwise null
  * @param conflicts the first conflict copies in the folder
  * @param recent the latest changes of a synced folder, newest first
+ * @param unshared what a synced folder does not have in common with the other members
  */
 @NullMarked
 public record WatchStatus(
@@ -40,11 +43,9 @@ public record WatchStatus(
         @Nullable SyncRole sync,
         @Nullable Long behind,
         List<String> conflicts,
-        List<SyncChange> recent) {
+        List<SyncChange> recent,
+        Unshared unshared) {
     public static final int DEFAULT_KEEP = 5;
-
-    /** The versions of a synced folder that the tracker keeps. */
-    public static final int SYNC_KEEP = 100;
 
     /** How the folder compares with its tag. */
     public enum State {
@@ -53,7 +54,7 @@ public record WatchStatus(
         PENDING,
         /** All is pushed except for unfinished files, or a sync waits for a source, the tracker or an open file. */
         WAITING,
-        /** Nothing is pushed until the problem is gone. */
+        /** The user has to act. Until then, a watch pushes nothing. A sync still moves the paths that the problem does not concern. */
         HELD;
 
         @JsonValue
@@ -63,16 +64,70 @@ public record WatchStatus(
         }
     }
 
+    /** Where the changes are that were made on this machine. */
+    public enum Delivery {
+        /** Another member has them. */
+        DONE,
+        /** They are published, and another member is online. */
+        SENDING,
+        /** They are published, but no other member is online. */
+        ALONE,
+        /** They are those of a reader. */
+        LOCAL;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Some paths that wait for the same cause, and the remedy. */
+    public record Waiting(
+            String problem, String advice, @NotPrinted List<Advice.Command> commands) {
+        public Advice remedy() {
+            return new Advice(Advice.Kind.GENERAL, advice, commands);
+        }
+    }
+
+    /**
+     * The changes of a sync that have not reached the other side.
+     *
+     * @param arriving the first of the files that are on their way to this machine
+     * @param heldDeletions how many files were deleted here, and wait for a confirmation
+     * @param heldIncomingDeletions the same for those that a version deletes
+     */
+    public record Unshared(
+            Delivery delivery,
+            List<String> arriving,
+            List<Waiting> waiting,
+            long heldDeletions,
+            long heldIncomingDeletions) {
+        public static final Unshared NOTHING = new Unshared(Delivery.DONE, List.of(), List.of(), 0, 0);
+    }
+
     /** The state in a user's words, such as {@code up to date} or {@code receiving v7}. The problem says why a folder waits or has stopped. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public String activity() {
         if (isOvertaken()) return "behind";
         return switch (state) {
-            case CURRENT -> "up to date";
+            case CURRENT ->
+                switch (unshared.delivery) {
+                    case DONE -> "up to date";
+                    case SENDING -> "sending";
+                    case ALONE -> "only here";
+                    case LOCAL -> "up to date, with edits that stay here";
+                };
             case PENDING -> behind == null ? "checking" : "receiving v" + behind;
             case WAITING -> "waiting";
-            case HELD -> "stopped";
+            case HELD -> sync == null ? "stopped" : "needs you";
         };
+    }
+
+    public WatchStatus with(State next) {
+        return new WatchStatus(
+                path, artifact, tag, version, next, problem, advice, commands, polling, sync, behind, conflicts, recent,
+                unshared);
     }
 
     /** Whether a plain watch holds because another machine has pushed a version. That hold is not an error. */
@@ -86,7 +141,11 @@ public record WatchStatus(
         Reference target = artifact.latest().withSelector(new Reference.Tag(tag));
         if (sync == null) return "watching " + path + " for " + target + ": " + state + " at v" + version;
         return (sync == SyncRole.READER ? "receiving " + target + " in " + path : "syncing " + path + " with " + target)
-                + ": " + activity() + " (v" + version + ")";
+                + ": " + activity() + " ("
+                + (unshared.arriving.isEmpty()
+                        ? "v" + version
+                        : unshared.arriving.stream().map(TreePaths::quote).collect(Collectors.joining(", ")))
+                + ")";
     }
 
     /** Such as {@code the watch of /home/anna/docs}. */
@@ -94,11 +153,20 @@ public record WatchStatus(
         return (sync == null ? "the watch of " : "the sync of ") + path;
     }
 
-    /** The problem as a sentence, with its advice. */
+    /** The problem with its advice. Paths that wait for different causes get a sentence for each. */
+    public List<Advice> warnings() {
+        if (unshared.waiting.size() < 2) return warning().stream().toList();
+        return unshared.waiting.stream()
+                .map(cause -> Advice.of(subject() + " is waiting for " + cause.problem + "; ")
+                        .and(cause.remedy()))
+                .toList();
+    }
+
+    /** The problem as one sentence, with its advice. */
     public Optional<Advice> warning() {
         if (problem == null) return Optional.empty();
         String condition =
-                isOvertaken() ? " is behind" : sync != null && state == State.HELD ? " has stopped" : " is " + state;
+                isOvertaken() ? " is behind" : sync != null && state == State.HELD ? " needs you" : " is " + state;
         return Optional.of(Advice.of(subject() + condition + ": " + problem + (advice.isEmpty() ? "" : "; "))
                 .and(new Advice(Advice.Kind.GENERAL, advice, commands)));
     }

@@ -5,7 +5,6 @@ import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param umask that of the command; null to leave permissions to the agent's own
  * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
  * @param delete true to remove a folder's files that the version lacks; null otherwise
- * @param automatic this machine's role if a sync has started the update; null if a person has
  * @param takesHistory true if history may give up the files of the past day for it; null otherwise
  */
 @NullMarked
@@ -31,11 +29,11 @@ public record FetchTarget(
         @Nullable Umask umask,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean delete,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SyncRole automatic,
+
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean takesHistory) {
     public FetchTarget(
             String folder, String name, boolean force, @Nullable Umask umask, @Nullable String conflictLabel) {
-        this(folder, name, force, umask, conflictLabel, null, null, null);
+        this(folder, name, force, umask, conflictLabel, null, null);
     }
 
     public FetchTarget(Path folder, String name, boolean force) {
@@ -48,7 +46,7 @@ public record FetchTarget(
     }
 
     FetchTarget withUmask(Umask mask) {
-        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, automatic, takesHistory);
+        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, takesHistory);
     }
 
     /** The same choices for another absolute path. */
@@ -60,20 +58,19 @@ public record FetchTarget(
                 umask,
                 conflictLabel,
                 delete,
-                automatic,
                 takesHistory);
     }
 
     public FetchTarget forced() {
-        return new FetchTarget(folder, name, true, umask, null, delete, automatic, takesHistory);
+        return new FetchTarget(folder, name, true, umask, null, delete, takesHistory);
     }
 
     public FetchTarget deleting() {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, true, automatic, takesHistory);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, true, takesHistory);
     }
 
     public FetchTarget takingHistory() {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, automatic, true);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, true);
     }
 
     public boolean mayTakeHistory() {
@@ -86,15 +83,6 @@ public record FetchTarget(
 
     /** The same for an update that keeps the conflicting files of this user under other names. */
     public FetchTarget keepingBoth(String user) {
-        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete, automatic, takesHistory);
-    }
-
-    public FetchTarget automatically(SyncRole role) {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, role, takesHistory);
-    }
-
-    /** Such an update follows the list of changes, keeps the user's deletions, and does not name the user's edits. */
-    public boolean runsByItself() {
-        return automatic != null;
+        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete, takesHistory);
     }
 }

@@ -23,6 +23,9 @@ public record Hold(
         FILE,
         /** The body of a pushed or received tree. */
         TREE,
+        /** The mark that a synced folder has all files of a version. */
+        SYNC,
+
         /** The index, the cut list or the patch of a tree. */
         METADATA,
         /** The files of an artifact, which are read by their ids. */

@@ -177,7 +177,7 @@ public final class Library {
     /** The contents of this machine's finished copies of an artifact's versions. */
     public synchronized List<ContentId> contentsOf(ArtifactId artifact) {
         List<Hold> holds = new ArrayList<>();
-        for (Hold.Reason reason : List.of(Hold.Reason.METADATA, Hold.Reason.TREE, Hold.Reason.BUCKET))
+        for (Hold.Reason reason : List.of(Hold.Reason.METADATA, Hold.Reason.TREE, Hold.Reason.SYNC, Hold.Reason.BUCKET))
             holds.addAll(byReason.getOrDefault(reason, Set.of()));
         return holds.stream()
                 .filter(hold -> artifact.equals(hold.artifact()))

@@ -61,6 +61,8 @@ final class Incoming implements Tag.Reader {
         }
         countDeletions(version, edits, former, isOwn);
         table.update(state -> state.at(former.after(version.id(), edits)));
+        if (isOwn && edits.stream().anyMatch(edit -> edit.movedFrom() == null && PathEntry.sizeOf(edit.next()) > 0))
+            table.update(state -> state.publishedThrough(version.id().number()));
         table.remember(version.id());
         moves.lookAtRenamed();
     }
@@ -137,7 +139,9 @@ final class Incoming implements Tag.Reader {
     /** A crash leaves the table without a head, so that the next run reads a snapshot again. */
     @Override
     public void snapshot(Tag.Snapshot snapshot) {
-        table.update(state -> state.at(null).deliveredThrough(Math.min(state.delivered(), snapshot.common())));
+        table.update(state -> state.at(null)
+                .publishedThrough(Math.min(state.published(), snapshot.id().number()))
+                .deliveredThrough(Math.min(state.delivered(), snapshot.common())));
         Iterator<PathRow> rows = table.below("").iterator();
         PathRow row = rows.hasNext() ? rows.next() : null;
         long sizeBytes = 0;

@@ -110,7 +110,7 @@ final class Moves {
         Local source = table.get(onDisk.from).disk();
         if (!source.exists()
                 || source.isFolder() != table.get(move.from).base().revision().isFolder()) return;
-        if (onDisk.from.equals(onDisk.to) || rename(onDisk)) moveBases(move, version);
+        if (onDisk.from.equals(onDisk.to) || rename(onDisk) instanceof Folder.Outcome.Done) moveBases(move, version);
     }
 
     /** Drops the user's moves that would make a cycle with a colleague's. */
@@ -121,16 +121,16 @@ final class Moves {
         }
     }
 
-    /** Renames on the disk, and returns whether it could. */
-    boolean rename(Move move) throws IOException, InterruptedException {
+    /** Renames on the disk, and in the rows of what the disk has. */
+    Folder.Outcome rename(Move move) throws IOException, InterruptedException {
         if (TreePaths.isWithin(move.to, move.from)
                 || table.get(move.to).disk().exists()
                 || !table.isReachable(move.from)
-                || !createFoldersAbove(move.to)) return false;
+                || !createFoldersAbove(move.to)) return new Folder.Outcome.Stale();
         Stream.of(move.from, move.to).forEach(new Scanner(table, folder)::aboutToChange);
         guardTargets(move);
         Folder.Outcome outcome = folder.rename(table.get(move.from), move.to);
-        if (!(outcome instanceof Folder.Outcome.Done(Local moved))) return false;
+        if (!(outcome instanceof Folder.Outcome.Done(Local moved))) return outcome;
         renamed.add(move.to);
         for (PathRow row : table.subtree(move.from)) {
             if (!row.disk().exists()) continue;
@@ -139,7 +139,7 @@ final class Moves {
             table.put(table.get(move.apply(row.path()))
                     .with(disk.isBlockedBy(Obstacle.Reason.IGNORED) ? Local.UNSEEN : disk));
         }
-        return true;
+        return outcome;
     }
 
     /** Ignored files go along, and their new paths may not be ignored. The guards have to outlast a crash. */
@@ -177,6 +177,9 @@ final class Moves {
             boolean isGuardMoved =
                     row.isGuarded() && !row.disk().exists() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED);
             table.put(row.with(Base.NONE).with(PathRow.Hold.NONE));
+            // Not every disk shows its links.
+            if (row.base().entry() instanceof PathEntry.Link && !target.disk().exists())
+                target = target.with(Local.UNSEEN);
             table.put(target.with(row.base().movedIn(version))
                     .with(row.hold())
                     .guarded(target.isGuarded() || isGuardMoved));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.plan;
 
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.chain.Annex;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sync.table.Base;
@@ -62,18 +63,13 @@ public final class Replica {
     /** Examines paths that may have changed. Both ends of a move have to come before the next step. */
     public void look(Collection<String> paths) {
         if (!isScanned || paths.isEmpty()) return;
-        paths.forEach(path -> scanner.look(path, /* isDeep= */ false));
+        scanner.look(paths);
         unreadAtStart().forEach(member.folder()::read);
     }
 
     /** Makes the next step examine every path, as after events were lost. */
     public void lookAtAll() {
         isScanned = false;
-    }
-
-    /** Examines every path now, in case an event was lost. */
-    public void walk() throws IOException {
-        if (isScanned) scanAll();
     }
 
     /** Examines and hashes the paths again that wait for this reason. */
@@ -121,11 +117,14 @@ public final class Replica {
         table.commit(/* isDurable= */ true);
     }
 
-    /** Fetches the files again whose deletion on this machine is held. */
-    public void takeBackDeletions() {
+    /** Fetches the files at and below a path again whose deletion on this machine is held. Returns how many there are. */
+    public long takeBackDeletions(String path) {
+        long before = table.count(PathTable.Index.HELD);
         table.waitingFor(Obstacle.Reason.HELD_DELETION)
+                .filter(row -> TreePaths.isWithin(row.path(), path))
                 .forEach(row -> table.put(row.with(Base.NONE).with(PathRow.Hold.NONE)));
         table.commit(/* isDurable= */ true);
+        return before - table.count(PathTable.Index.HELD);
     }
 
     /** Lets the files be published that were ignored once. */
@@ -148,7 +147,11 @@ public final class Replica {
 
     public void step() throws AgentException, IOException, InterruptedException {
         if (isRestored()) doubt();
-        if (!isScanned) scanAll();
+        if (!isScanned) {
+            // The scan may have met only one end of a move. The caller has the other among its events.
+            scanAll();
+            return;
+        }
         hasBegun |= unreadAtStart().findAny().isEmpty();
         if (!hasBegun) return;
 

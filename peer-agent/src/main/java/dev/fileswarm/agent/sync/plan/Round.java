@@ -290,8 +290,13 @@ final class Round {
     private void setAside(PathRow row) throws IOException, InterruptedException {
         boolean isShared = role != Replica.Role.READER && !row.isGuarded();
         String copy = conflictNameOf(row, member.name(), isShared);
-        if (!moves.rename(new Moves.Move(row.path(), copy))) {
-            park(row, Obstacle.Reason.NOT_WRITABLE);
+        Folder.Outcome outcome = moves.rename(new Moves.Move(row.path(), copy));
+        if (!(outcome instanceof Folder.Outcome.Done)) {
+            table.park(
+                    row.path(),
+                    outcome instanceof Folder.Outcome.Failed(Obstacle cause)
+                            ? cause
+                            : Obstacle.Reason.NOT_WRITABLE.alone());
             new Scanner(table, member.folder()).look(row.path(), /* isDeep= */ false);
             return;
         }

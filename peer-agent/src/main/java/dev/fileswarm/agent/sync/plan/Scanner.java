@@ -9,7 +9,9 @@ import dev.fileswarm.agent.sync.table.PathTable;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Brings the table's view of the disk up to date. An obstacle hides what is below it, and that is never taken as deleted. */
@@ -19,25 +21,60 @@ record Scanner(PathTable table, Folder folder) {
      * Examines a path. A folder is listed if it is new to the table.
      *
      * @param isDeep whether to list every folder
+     * @return the folder at or above the path that was listed, with all below it
      */
-    void look(String path, boolean isDeep) {
-        for (PathRow above : table.above(path)) {
-            if (above.disk().isOpenFolder() && folder.examine(above).equals(above.disk())) continue;
-            examine(above, isDeep);
-            return;
+    Optional<String> look(String path, boolean isDeep) {
+        PathRow row = table.above(path).stream()
+                .filter(above ->
+                        !above.disk().isOpenFolder() || !folder.examine(above).equals(above.disk()))
+                .findFirst()
+                .orElseGet(() -> table.get(path));
+        boolean isListed = examine(row, isDeep);
+        // A disk that ignores case has answered for the former spelling of a renamed path too.
+        if (!row.disk().exists() && table.get(row.path()).disk().exists())
+            table.namesakesOf(row.path()).toList().stream()
+                    .filter(other -> other.disk().exists())
+                    .forEach(other -> look(other.path(), /* isDeep= */ false));
+        return isListed ? Optional.of(row.path()) : Optional.empty();
+    }
+
+    /** Examines several paths, and those in a new folder only once. */
+    void look(Collection<String> paths) {
+        Set<String> listed = new HashSet<>();
+        Set<String> left = new HashSet<>();
+        for (String path : paths) {
+            if (Stream.iterate(path, above -> !above.isEmpty(), TreePaths::parent)
+                    .anyMatch(listed::contains)) continue;
+            look(path, /* isDeep= */ false).ifPresent(listed::add);
+            PathRow row = table.get(path);
+            if (row.base().exists() && !row.disk().exists() && table.isReachable(path))
+                left.add(TreePaths.parent(path));
         }
-        examine(table.get(path), isDeep);
+        left.forEach(this::lookForArrivals);
+    }
+
+    /** The event for the new name of a renamed path may be late. */
+    private void lookForArrivals(String parent) {
+        try {
+            for (String name : folder.list(parent)) {
+                String path = TreePaths.child(parent, name);
+                if (!table.get(path).disk().exists()) look(path, /* isDeep= */ false);
+            }
+        } catch (IOException e) {
+            if (!parent.isEmpty()) look(parent, /* isDeep= */ true);
+        }
     }
 
     void lookAtAll() throws IOException {
         examineChildren("", folder.list(""), /* isDeep= */ true);
     }
 
-    private void examine(PathRow row, boolean isDeep) {
+    /** Returns whether it has listed a folder. */
+    private boolean examine(PathRow row, boolean isDeep) {
         Local found = folder.examine(row);
         if (!found.isOpenFolder() || (!isDeep && found.equals(row.disk()))) {
             observe(row, found);
-            return;
+            return false;
         }
         try {
             Collection<String> names = folder.list(row.path());
@@ -48,6 +85,7 @@ record Scanner(PathTable table, Folder folder) {
         } catch (IOException e) {
             observe(row, Local.blocked(Obstacle.Reason.UNREADABLE.alone(), /* isFolder= */ true, found.identity()));
         }
+        return true;
     }
 
     private void examineChildren(String path, Collection<String> names, boolean isDeep) {

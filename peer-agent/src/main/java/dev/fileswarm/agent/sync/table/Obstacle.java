@@ -22,7 +22,10 @@ public record Obstacle(Reason reason, String detail) {
         UNREADABLE,
         /** It is a socket, a pipe or a device. */
         SPECIAL,
-        LIKELY_SECRET,
+
+        /** The review has found something, such as a likely secret. */
+        KEPT_BACK,
+
         LINK_LEADS_OUTSIDE,
         /** A version cannot have its name or its depth, or this disk cannot. */
         IMPOSSIBLE_NAME,

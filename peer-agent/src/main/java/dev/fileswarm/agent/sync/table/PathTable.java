@@ -190,6 +190,11 @@ public final class PathTable implements TreeState {
         return storage.countKeys(prefixOf(reason), prefixOf(reason) + LAST);
     }
 
+    /** How many synced paths are gone from the disk, without the tag having followed. */
+    public long countVacated() {
+        return storage.countKeys("v", "v" + LAST);
+    }
+
     /** The rows whose disk has a content. */
     public Stream<PathRow> holding(ContentId content) {
         return rowsAfter(prefixOf('o', content))

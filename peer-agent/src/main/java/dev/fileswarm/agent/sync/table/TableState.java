@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param head the version that the rows' heads are from; null before the first one, and while a checkpoint is being read
  * @param sending the id of the last change that was sent. Its answer may have been lost
+ * @param published the newest version by which this machine has added bytes
  * @param delivered the newest version that another member is known to have had all of
  * @param marker the value of the folder's marker, when this table last renewed it
  * @param sent the recent deletions of this machine
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 public record TableState(
         @Nullable Head head,
         @Nullable TreeId sending,
+        long published,
         long delivered,
         long marker,
         Deletions sent,
         Deletions received) {
-    public static final TableState NEW = new TableState(null, null, 0, 0, Deletions.NONE, Deletions.NONE);
+    public static final TableState NEW = new TableState(null, null, 0, 0, 0, Deletions.NONE, Deletions.NONE);
 
     /** A version, with the sum of its files' sizes and their number. */
     public record Head(ChainPosition.Parent id, long sizeBytes, long files) {
@@ -38,27 +40,36 @@ public record TableState(
     }
 
     public TableState at(@Nullable Head next) {
-        return new TableState(next, sending, delivered, marker, sent, received);
+        return new TableState(next, sending, published, delivered, marker, sent, received);
     }
 
     public TableState aboutToSend(@Nullable TreeId change) {
-        return new TableState(head, change, delivered, marker, sent, received);
+        return new TableState(head, change, published, delivered, marker, sent, received);
+    }
+
+    public TableState publishedThrough(long version) {
+        return new TableState(head, sending, version, delivered, marker, sent, received);
     }
 
     public TableState deliveredThrough(long version) {
-        return new TableState(head, sending, version, marker, sent, received);
+        return new TableState(head, sending, published, version, marker, sent, received);
     }
 
     public TableState marked(long value) {
-        return new TableState(head, sending, delivered, value, sent, received);
+        return new TableState(head, sending, published, delivered, value, sent, received);
     }
 
     public TableState counting(Deletions nextSent, Deletions nextReceived) {
-        return new TableState(head, sending, delivered, marker, nextSent, nextReceived);
+        return new TableState(head, sending, published, delivered, marker, nextSent, nextReceived);
     }
 
     /** Whether no other member is known to have this base's bytes. */
     public boolean isUnsent(Base base) {
         return base.unsent() != null && base.revision().version() > delivered;
+    }
+
+    /** Whether this machine has published bytes that no other member is known to have. */
+    public boolean hasUnsent() {
+        return published > delivered;
     }
 }

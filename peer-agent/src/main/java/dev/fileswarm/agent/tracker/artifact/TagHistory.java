@@ -152,18 +152,6 @@ public record TagHistory(List<Move> moves) {
         return attributes;
     }
 
-    /** The versions that the tag has had before it went to a lower number, and has not had since. */
-    public Set<Long> undoneVersions() {
-        Set<Long> later = new HashSet<>();
-        Set<Long> undone = new HashSet<>();
-        long lowest = Long.MAX_VALUE;
-        for (Move move : moves) {
-            if (later.add(move.version()) && move.version() > lowest) undone.add(move.version());
-            lowest = Math.min(lowest, move.version());
-        }
-        return undone;
-    }
-
     public boolean endsWithRollback() {
         return isRollback(moves.get(lastChange()));
     }

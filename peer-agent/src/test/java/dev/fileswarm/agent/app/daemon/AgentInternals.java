@@ -3,7 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.push.TreePublisher;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.watch.Watches;
 import java.time.Instant;
 
 /** Lets the tests of a feature run an agent's periodic work now, and reach parts that no service offers. */
@@ -28,7 +27,7 @@ public record AgentInternals(Agent agent) {
         agent.writerCleanup().run();
     }
 
-    public Watches watches() {
+    public KeptFolders watches() {
         return agent.watches();
     }
 

@@ -37,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -100,6 +102,28 @@ class FileFetchTest {
         hold("ben", PAPER, sourceOf(files));
         fetch(FetchOptions.givingUpAfter(20)).fetch(() -> missing(files));
         assertThat(missing(files)).isEmpty();
+    }
+
+    @Test
+    void a_holder_that_has_fallen_silent_delays_no_file_that_another_has() throws Exception {
+        List<Wanted> files = IntStream.rangeClosed(1, 20)
+                .mapToObj(size -> new Wanted(new byte[size]))
+                .toList();
+        CountDownLatch end = new CountDownLatch(1);
+        AtomicBoolean isSilent = new AtomicBoolean();
+        hold("ann", PAPER, sourceOf(files.subList(1, files.size())));
+        hold("laptop", PAPER, id -> {
+            if (isSilent.get()) Awaitility.await().forever().until(() -> end.getCount() == 0);
+            return sourceOf(files.subList(0, 1)).find(id);
+        });
+        FileFetch fetch = fetch(FetchOptions.givingUpAfter(20));
+        opened.push(end::countDown);
+        fetch.fetch(() -> missing(files.subList(0, 2)));
+
+        isSilent.set(true);
+
+        for (Wanted file : files.subList(2, files.size()))
+            assertThat(fetch.tryFetch(Stream.of(file))).isZero();
     }
 
     @Test

@@ -16,7 +16,6 @@ import dev.fileswarm.agent.content.tree.displaced.StepProbe;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -81,7 +80,7 @@ class SavesDuringUpdatesTest {
     enum Mode {
         PLAIN(target -> target),
         KEEP_BOTH(target -> target.keepingBoth("ben")),
-        AUTOMATIC(target -> target.keepingBoth("ben").automatically(SyncRole.READER)),
+
         FORCE(FetchTarget::forced);
 
         @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -226,7 +225,7 @@ class SavesDuringUpdatesTest {
 
     /** From its crash on, an update fails every step, and so leaves the disk as a killed agent does. */
     @ParameterizedTest
-    @CsvSource({"KEEP_BOTH, RENAME", "AUTOMATIC, APPEND"})
+    @CsvSource({"KEEP_BOTH, RENAME", "KEEP_BOTH, APPEND"})
     void the_next_run_completes_an_update_that_has_crashed_at_any_step(Mode mode, Action action) throws Exception {
         List<Case> cases = Stream.of(Change.REPLACED, Change.REMOVED, Change.ADDED)
                 .map(change -> new Case(change, action, 0))

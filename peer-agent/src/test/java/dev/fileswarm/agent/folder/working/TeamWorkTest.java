@@ -356,7 +356,7 @@ class TeamWorkTest {
 
         private void displace(List<String> paths, Checkout checkout, Path index) throws Exception {
             long base = checkout.version().map(KnownVersion::number).orElse(0L);
-            Journal.Terms terms = new Journal.Terms(ArtifactId.parse(ARTIFACT), base, true, false, name, false, false);
+            Journal.Terms terms = new Journal.Terms(ArtifactId.parse(ARTIFACT), base, true, false, name, false);
             try (TreeIndex next = TreeIndex.open(index);
                     Journal journal =
                             new Journals(agents.home(name).resolve("store")).begin(folder.toRealPath(), false, terms)) {

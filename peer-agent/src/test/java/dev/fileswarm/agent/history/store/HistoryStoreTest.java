@@ -15,7 +15,6 @@ import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -289,22 +287,6 @@ class HistoryStoreTest {
         pins = List.of();
         pass(Duration.ofDays(1));
         assertThat(has("linked")).isFalse();
-    }
-
-    @Test
-    void the_ancestor_of_a_sync_stays_listed_without_its_files() throws Exception {
-        open(folder, HistorySize.of(64 << 10));
-        push(Map.of("a", "first"));
-        Reference ancestor = store.records(DOCS).versions().getFirst().reference();
-        store.keepListing(() -> Set.of(ancestor));
-        for (int save = 0; save < 30; save++) push(Map.of("a", "a" + save));
-        for (int week = 0; week < 5; week++) pass(Duration.ofDays(7));
-
-        assertThat(store.records(DOCS).versions())
-                .extracting(ArtifactVersion::reference)
-                .hasSize(2)
-                .contains(ancestor);
-        assertThat(has("first")).isFalse();
     }
 
     @Test

@@ -144,4 +144,29 @@ class FollowingMovesTest extends TeamFixture {
         assertAllHave(
                 "locked=folder, locked/docs=folder, locked/docs/draft=#1, locked/docs/new=#5, locked/docs/notes=#2, locked/file=#4, readme=#3");
     }
+
+    @Test
+    void a_scan_leaves_time_for_the_other_end_of_a_move_that_it_has_met_halfway() throws Exception {
+        String before = tag();
+        anna.disk.move("docs", "papers");
+        anna.replica.lookAtAll();
+
+        anna.replica.step();
+
+        assertThat(tag()).isEqualTo(before);
+        assertThat(anna.table.countVacated()).isEqualTo(3);
+    }
+
+    @Test
+    void a_rename_is_a_move_although_only_the_former_name_has_had_its_event() throws Exception {
+        long inode = inodeOf(ben, "docs/draft");
+        anna.disk.move("docs", "papers");
+
+        anna.replica.look(List.of("docs"));
+        anna.replica.step();
+
+        assertThat(tag()).contains("papers").doesNotContain("docs");
+        team.settle();
+        assertThat(inodeOf(ben, "papers/draft")).isEqualTo(inode);
+    }
 }

@@ -263,7 +263,7 @@ class ReplicaTest extends TeamFixture {
         assertThat(folderOf(ben)).isEqualTo(before + ", zebra=#604");
         assertThat(anna.table.count(Obstacle.Reason.HELD_DELETION)).isEqualTo(300);
 
-        anna.replica.takeBackDeletions();
+        anna.replica.takeBackDeletions("");
         assertAllHave(before + ", zebra=#604");
     }
 

@@ -155,7 +155,7 @@ final class Story {
         boolean confirms = random.nextBoolean() || authors.size() == 1;
         team.log(machine.name + (confirms ? " confirms" : " takes back") + " the deletions");
         if (confirms) machine.replica.confirmDeletions();
-        else machine.replica.takeBackDeletions();
+        else machine.replica.takeBackDeletions("");
     }
 
     private void suffer(Mishap mishap, SimulatedMachine machine) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -12,11 +13,23 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs {@code get --history PATH} for a path in a working copy: the deleted files at and below it come back in their places. */
 @NullMarked
 record DeletedPath(Invocation invocation, LocalPath local, String typed) {
+    /** Returns whether a sync was holding a deletion there. Its members have the files, also those that history lacks. */
+    boolean takeBack() throws AgentException, IOException, InterruptedException {
+        long files = invocation
+                .agent()
+                .call(agent -> agent.trees().takeBackDeletions(local.copy().path(), local.relative()));
+        if (files == 0) return false;
+        invocation.output().done(Advice.of("took back the deletion of " + Count.of(files, "file")));
+        invocation.output().result(Map.of("path", typed, "files", files));
+        return true;
+    }
+
     GetResult restore() throws AgentException, IOException, InterruptedException {
         FetchReport report = invocation.agent().call(agent -> {
             try {

@@ -222,7 +222,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 || operand.matches("[0-9a-f]{8,}.*")) return false;
         Optional<LocalPath> local = LocalPath.ofOperand(invocation(), operand);
         if (local.isEmpty()) return false;
-        GetResult result = new DeletedPath(invocation(), local.get(), operand).restore();
+        DeletedPath deleted = new DeletedPath(invocation(), local.get(), operand);
+        if (deleted.takeBack()) return true;
+        GetResult result = deleted.restore();
         result.print(output());
         output().result(result.fields());
         return true;

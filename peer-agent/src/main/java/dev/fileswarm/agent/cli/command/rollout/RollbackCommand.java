@@ -76,7 +76,8 @@ public final class RollbackCommand extends Command {
         boolean isChained = agent.trees().followsChain(request);
         if (!isChained) TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
         TagChange change = agent.trees().rollBack(request, further);
-        if (isChained) serve(agent, change.version(), target);
+        // The members of a sync fetch the files by themselves.
+        if (isChained && !isSynced) serve(agent, change.version(), target);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
         for (FolderStatus folder : agent.trees().folders()) {
             if (output().isForPerson()

@@ -203,7 +203,7 @@ public final class SyncCommand extends Command {
             if (status.state() == WatchStatus.State.HELD)
                 throw new CommandFailure(
                         ErrorCode.NOT_CURRENT,
-                        status.subject() + " has stopped: " + status.problem(),
+                        status.subject() + " needs you: " + status.problem(),
                         new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));
             output().progress(Objects.requireNonNullElse(status.problem(), status.summary()));
             Thread.sleep(POLL_INTERVAL);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.app.daemon.KeptFolders;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -23,7 +24,6 @@ import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
-import dev.fileswarm.agent.watch.Watches;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -149,7 +149,7 @@ public final class WithdrawCommand extends Command {
                 .toList();
         List<String> others =
                 files.stream().filter(word -> !ofUnfinished.contains(word)).toList();
-        List<String> watched = new ArrayList<>(Watches.storedPaths(home().file(HomeFile.STORE)));
+        List<String> watched = new ArrayList<>(KeptFolders.storedPaths(home().file(HomeFile.STORE)));
         EndingSyncs syncs = EndingSyncs.namedBy(
                 invocation(),
                 others.stream().flatMap(word -> Stream.of(word, meant(word))).toList());
@@ -168,7 +168,7 @@ public final class WithdrawCommand extends Command {
                 .map(share -> "withdrew " + share.name() + (output().isForPerson() ? "" : "  " + share.content()))
                 .distinct() // a version may have several copies here
                 .forEach(output()::line);
-        watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
+        watched.removeAll(KeptFolders.storedPaths(home().file(HomeFile.STORE)));
         for (String path : watched) {
             if (!syncs.report(path))
                 output().note(path + " is no longer watched; other machines keep and serve their copies");
@@ -265,7 +265,7 @@ public final class WithdrawCommand extends Command {
 
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
         agent().checkIfStopped(store -> StoredShares.requireOffered(
-                store, NamedTrees.namingNoStoredTree(store, Watches.namingNoStoredWatch(store, named))));
+                store, NamedTrees.namingNoStoredTree(store, KeptFolders.namingNoneStored(store, named))));
         AgentService agent = agent().start();
         if (!force && !forget) confirmLoss(agent.trees().lastCopies(named));
         try {

@@ -48,7 +48,6 @@ public final class Journal implements Closeable {
      * @param force whether edits are discarded
      * @param label the user's name in conflict copies
      * @param sharesCopies whether those get names that a push takes
-     * @param isRollback whether the update undoes a version. If history is off, its files then stay as local conflict copies
      */
     public record Terms(
             @Nullable ArtifactId artifact,
@@ -56,8 +55,7 @@ public final class Journal implements Closeable {
             boolean isPrivate,
             boolean force,
             String label,
-            boolean sharesCopies,
-            boolean isRollback) {}
+            boolean sharesCopies) {}
 
     /** Without an expectation, it names only a holder. */
     private record Line(String holder, int number, @Nullable Expectation expected) {}

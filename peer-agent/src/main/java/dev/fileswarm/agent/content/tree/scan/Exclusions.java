@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,8 +36,6 @@ final class Exclusions {
             "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
 
     private static final Pattern ESCAPED_LETTER = Pattern.compile("\\\\[\\p{L}\\p{N}]");
-    private static final Set<LeftOutReason> ONLY_FOR_NEW_PATHS =
-            Set.of(LeftOutReason.IGNORED, LeftOutReason.CONFLICT, LeftOutReason.EDITOR_FILE);
 
     /** The ignore files that apply in one folder are in memory together, where each name and each wildcard is an object. */
     private static final int MAX_IGNORE_BYTES = 1 << 20;
@@ -151,12 +150,6 @@ final class Exclusions {
 
     /** @param names the entry's path below the root */
     Optional<LeftOutReason> reasonFor(Path location, List<String> names, boolean isFolder) {
-        return reasonIfNew(location, names, isFolder)
-                .filter(reason -> !ONLY_FOR_NEW_PATHS.contains(reason)
-                        || !options.screen().tracks(String.join("/", names)));
-    }
-
-    private Optional<LeftOutReason> reasonIfNew(Path location, List<String> names, boolean isFolder) {
         if (VERSION_CONTROL.contains(names.getLast())) return Optional.of(LeftOutReason.VERSION_CONTROL);
         if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
             return Optional.of(LeftOutReason.OWN_FILE);
@@ -173,6 +166,12 @@ final class Exclusions {
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
                 : Optional.empty();
+    }
+
+    /** A disk that ignores case takes {@code .GIT} for {@code .git}. */
+    boolean isReserved(Path location, String name) {
+        return VERSION_CONTROL.contains(name.toLowerCase(Locale.ROOT))
+                || options.ownFiles().test(location);
     }
 
     /** Whether these options skip a file as one of Finder or Explorer, unless it is published already. A {@code !} pattern takes it. */

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +56,6 @@ public final class FolderCache {
     /** Whether a change of this path has been reported since the last walk began. */
     public synchronized boolean isTouched(Path path) {
         return touched.contains(path);
-    }
-
-    /** The paths that have been reported since the last walk began; empty if any path may have changed. */
-    public synchronized Optional<Set<Path>> touchedPaths() {
-        return isCleared ? Optional.empty() : Optional.of(Set.copyOf(touched));
     }
 
     /** Whether no change has been reported since the last walk began. */

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.tree.ConflictNames;
-import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -41,13 +40,12 @@ public final class FormerRules {
     }
 
     /** Judges an entry at its path, and at the one that it had before a move. Call it for each new entry, in index order. */
-    public Optional<Match> next(TreeEntry entry) {
-        boolean isFolder = entry instanceof TreeEntry.Folder;
-        Optional<String> formerPath = formerPathOf(entry.path());
-        if (isFolder) formerPath.ifPresent(path -> moved.put(entry.path(), path));
-        return match(entry.path(), isFolder)
-                .or(() -> formerPath.flatMap(path -> match(path, isFolder)))
-                .or(() -> originalOf(entry.path()).flatMap(path -> match(path, isFolder)));
+    public Optional<Match> next(String path, boolean isFolder) {
+        Optional<String> formerPath = formerPathOf(path);
+        if (isFolder) formerPath.ifPresent(before -> moved.put(path, before));
+        return match(path, isFolder)
+                .or(() -> formerPath.flatMap(before -> match(before, isFolder)))
+                .or(() -> originalOf(path).flatMap(before -> match(before, isFolder)));
     }
 
     /** A sync renames the user's side of a conflict by itself, which must not get it past a rule. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the signs that files are still being written, or were copied in part. A heuristic. Each pass over files needs a new instance.
@@ -35,6 +36,11 @@ public final class IncompleteFiles {
     private PathSample files = PathSample.NONE;
     private int smallFiles;
     private final FileUsage usage = FileUsage.current();
+
+    /** See {@link FileUsage#expect}. */
+    public void expect(Stream<Path> files) {
+        usage.expect(files);
+    }
 
     /** Says why a single file looks unfinished. */
     public Optional<String> reasonFor(Path file) {
@@ -64,7 +70,7 @@ public final class IncompleteFiles {
     }
 
     /** LibreOffice keeps a document open for writing until its window is closed. */
-    private static boolean isOpenDocument(Path file) {
+    public static boolean isOpenDocument(Path file) {
         return Files.exists(file.resolveSibling(".~lock." + file.getFileName() + "#"));
     }
 

@@ -99,6 +99,13 @@ public final class LikelySecrets {
         this.keyless = keyless;
     }
 
+    /** Examines one entry of a tree. */
+    public static LikelySecrets in(String path, Path location, FileStatus status) throws IOException {
+        LikelySecrets found = new LikelySecrets();
+        found.examine(path, location, status, FileStatus.of(location.resolveSibling(".")), /* isAtTop= */ false);
+        return found;
+    }
+
     /** The files that look like credentials by their name or content. */
     public PathSample credentials() {
         return credentials;

@@ -34,11 +34,6 @@ public interface ScanScreen {
         return false;
     }
 
-    /** Whether a path is published already, and so stays although an ignore file or its name would leave it out, as in Git. */
-    default boolean tracks(String path) {
-        return false;
-    }
-
     /** What earlier walks have read; null to examine every entry. */
     default @Nullable FolderCache cache() {
         return null;

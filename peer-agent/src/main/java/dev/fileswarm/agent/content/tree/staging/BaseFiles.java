@@ -14,8 +14,6 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import dev.fileswarm.agent.platform.files.FileIdentity;
-import dev.fileswarm.agent.platform.files.FileStatus;
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.Closeable;
 import java.io.IOException;
@@ -100,16 +98,6 @@ public record BaseFiles(
         return identityOf(file)
                 .filter(recorded -> recorded.withoutChangeTime().matches(found))
                 .isPresent();
-    }
-
-    /** Whether a path below a folder is a file with its recorded identity, or is missing both on disk and in this base. Reads no file. */
-    public boolean isAsRecorded(Path root, Path path) throws IOException {
-        if (path.equals(root)) return false;
-        TreeEntry entry = index.find(PathNames.current().treePath(root, path)).orElse(null);
-        FileStatus found = FileStatus.ifExists(path);
-        return found == null
-                ? entry == null
-                : entry instanceof TreeEntry.File file && vouchesFor(file, found.identity());
     }
 
     /** Compares a folder with this base. */

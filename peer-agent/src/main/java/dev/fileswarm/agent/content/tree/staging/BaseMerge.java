@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.Placement;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.ExcerptWriter;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -31,14 +30,6 @@ public final class BaseMerge {
     public static boolean afterDownload(BaseFiles base, BaseFiles part, TreeMetadata into)
             throws IOException, InterruptedException {
         return merge(base, part, _ -> true, into);
-    }
-
-    /** The same for a version that the folder has except at some paths. */
-    public static boolean afterDeferral(BaseFiles base, BaseFiles version, Deferral deferral, TreeMetadata into)
-            throws IOException, InterruptedException {
-        boolean isWhole = merge(base, version, pair -> !deferral.has(pair.any().path()), into);
-        if (!isWhole) into.writeDeferral(deferral);
-        return isWhole;
     }
 
     /** The same for an update that was cut short, of which only the changes that are on disk count. */

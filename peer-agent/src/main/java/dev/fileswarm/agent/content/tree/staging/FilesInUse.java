@@ -6,6 +6,8 @@ import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +24,22 @@ public final class FilesInUse {
     private static final String SQLITE_LOG_SUFFIX = "-wal";
 
     private final FileUsage usage;
-    private final @Nullable BaseFiles base;
+    private final Predicate<String> isPublished;
     private boolean isUnknown;
 
     public FilesInUse(FileUsage usage, @Nullable BaseFiles base) {
+        this(usage, (Predicate<String>)
+                path -> base != null && base.index().find(path).isPresent());
+    }
+
+    private FilesInUse(FileUsage usage, Predicate<String> isPublished) {
         this.usage = usage;
-        this.base = base;
+        this.isPublished = isPublished;
+    }
+
+    /** The same for a folder that has no base index. */
+    public static FilesInUse among(Predicate<String> isPublished, FileUsage usage) {
+        return new FilesInUse(usage, isPublished);
     }
 
     /** Takes the file's path in the tree, and its place on disk. */
@@ -42,8 +54,12 @@ public final class FilesInUse {
 
     /** SQLite would apply the write-ahead log of another account's program, or of one that has crashed, to the new file. */
     private boolean hasOwnLog(String path, Path location) {
-        return new File(location + SQLITE_LOG_SUFFIX).length() > 0
-                && (base == null || base.index().find(path + SQLITE_LOG_SUFFIX).isEmpty());
+        return new File(location + SQLITE_LOG_SUFFIX).length() > 0 && !isPublished.test(path + SQLITE_LOG_SUFFIX);
+    }
+
+    /** Why the writers of a file that was asked about could not be found; empty if all were. */
+    public Optional<String> problem() {
+        return isUnknown ? Optional.of(usage.problem().orElse("the system does not say")) : Optional.empty();
     }
 
     /** Fails if the writers of a file that was asked about could not be found. The target is the file or folder that is being updated. */
@@ -53,7 +69,7 @@ public final class FilesInUse {
                 StoreException.Kind.LOCKED,
                 target,
                 target + " is not updated, because a program may be writing what would be replaced: "
-                        + usage.problem().orElse("the system does not say"),
+                        + problem().orElseThrow(),
                 FileUsage.REMEDY + ". Or get the version under another name (-o NAME)");
     }
 }

@@ -9,7 +9,6 @@ import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PartData;
-import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
@@ -34,7 +33,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -344,30 +342,7 @@ public final class StagedTree implements PartData {
             update.requireCurrent(identities);
         }
         TreePlacement.update(index, update, staging, umask, limits, Objects.requireNonNull(displacement));
-        update.forEach(UpdatePlanner.Step.DEFER, (_, entry, _, _) -> {
-            if (update.deferral().fileAt(entry.path()) == null) return;
-            Files.createDirectories(metadata().standIns());
-            Files.move(
-                    BodyRange.locate(index, staging.content(), entry),
-                    metadata().standIn(entry.path()),
-                    StandardCopyOption.REPLACE_EXISTING);
-        });
         Folders.deleteRecursively(staging.content());
-    }
-
-    /** Gives the new versions of the deferred files to a copy that has this tree's identities. Call this after {@link #finish}. */
-    public void moveDeferredInto(TreeMetadata copy) throws IOException {
-        UpdatePlan update = plan;
-        if (update == null || update.deferral().isEmpty()) return;
-        Files.createDirectories(copy.standIns());
-        try (FileIdentityTable identities = FileIdentityTable.open(copy.identities())) {
-            for (String path : update.deferral().paths()) {
-                if (!(index.find(path).orElse(null) instanceof TreeEntry.File file)) continue;
-                SteadyFile.sync(Files.move(metadata().standIn(path), copy.standIn(path)));
-                identities.put(file.number(), FileIdentity.of(copy.standIn(path)));
-            }
-        }
-        copy.writeDeferral(update.deferral());
     }
 
     /** Moving a file changes its ctime. A file that has changed in any other way keeps its old identity, and is suspect. */

@@ -7,7 +7,6 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
-import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -37,8 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,9 +63,6 @@ public final class UpdatePlan {
     private final @Nullable BaseFiles former;
     private final UpdateRules rules;
 
-    /** Null if the plan examines every path. */
-    private final @Nullable ChangeList changeList;
-
     // By the position of the pair.
     private final List<Step> steps = new ArrayList<>();
     private final long[] stamps;
@@ -93,32 +87,20 @@ public final class UpdatePlan {
     private final List<Path> replacedLargeFiles = new ArrayList<>();
     private final List<Path> equalAddedFiles = new ArrayList<>();
     private boolean hasFolderInTheWay;
-    private Deferral deferral = Deferral.NONE;
 
     /** The dropped paths that this disk takes for paths of the next version, each with that path. */
     private Map<String, String> respellings = Map.of();
 
-    private UpdatePlan(
-            TreeIndex index,
-            PathFilter filter,
-            Path target,
-            @Nullable BaseFiles former,
-            UpdateRules rules,
-            KeptFiles kept,
-            @Nullable ChangeList changeList) {
+    private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable BaseFiles former, UpdateRules rules) {
         this.index = index;
         this.filter = filter;
         this.target = target;
         this.former = former;
         this.rules = rules;
-        this.changeList = changeList;
         this.stamps = new long
-                [changeList != null
-                        ? changeList.pairs().size()
-                        : index.entryCount()
-                                + (former == null ? 0 : former.index().entryCount())];
+                [index.entryCount() + (former == null ? 0 : former.index().entryCount())];
         this.modes = new char[stamps.length];
-        this.kept = kept;
+        this.kept = new KeptFiles(index, target, former);
     }
 
     /**
@@ -134,32 +116,9 @@ public final class UpdatePlan {
             UpdateRules rules,
             HashProgress progress)
             throws IOException, InterruptedException {
-        UpdatePlan plan =
-                new UpdatePlan(index, filter, target, former, rules, new KeptFiles(index, target, former), null);
+        UpdatePlan plan = new UpdatePlan(index, filter, target, former, rules);
         plan.examine(new ProgressCounter(filter.bytesOf(index), progress));
         return plan;
-    }
-
-    /**
-     * Plans the update of a whole folder from its {@link ChangeList}. It does not notice the user's edits at other paths, which stay.
-     * Empty if the list is too long to help.
-     *
-     * @param rules must keep deletions
-     */
-    public static Optional<UpdatePlan> fromChanges(
-            TreeIndex index, Path target, BaseFiles former, UpdateRules rules, HashProgress progress)
-            throws IOException, InterruptedException {
-        KeptFiles kept = new KeptFiles(index, target, former);
-        ChangeList list = ChangeList.between(former, index, kept).orElse(null);
-        if (list == null) return Optional.empty();
-        UpdatePlan plan = new UpdatePlan(index, PathFilter.ALL, target, former, rules, kept, list);
-        plan.examine(new ProgressCounter(list.bytes(), progress));
-        return Optional.of(plan);
-    }
-
-    /** Whether the plan has examined only the paths of a list of changes. */
-    public boolean followsChanges() {
-        return changeList != null;
     }
 
     private void examine(ProgressCounter progress) throws IOException, InterruptedException {
@@ -330,7 +289,6 @@ public final class UpdatePlan {
             position++;
             if (pair.former() instanceof TreeEntry.File
                     && !getsSlot
-                    && step != Step.DEFER
                     && !(step == Step.KEEP && pair.isUnchanged())
                     && !Bytecode.isCache(pair.any())) visitor.visit(pair);
         }
@@ -343,8 +301,7 @@ public final class UpdatePlan {
 
     /** The same for the next version, once the plan has been applied. */
     public Modes modesAfter(Modes earlier) throws IOException {
-        Modes found = collectModes(earlier, /* isApplied= */ true);
-        return followsChanges() ? found.and(earlier) : found;
+        return collectModes(earlier, /* isApplied= */ true);
     }
 
     private Modes collectModes(Modes earlier, boolean isApplied) throws IOException {
@@ -372,8 +329,7 @@ public final class UpdatePlan {
 
     /** Whether the plan covers every path of both versions. */
     public boolean isWhole() {
-        return !followsChanges()
-                && filter.selectsAll()
+        return filter.selectsAll()
                 && index.rootPath().isEmpty()
                 && (former == null || former.selection().selectsAll());
     }
@@ -396,41 +352,6 @@ public final class UpdatePlan {
         return StreamSupport.stream(pairs().spliterator(), false).filter(_ -> replaced.get(position.getAndIncrement()));
     }
 
-    /**
-     * Leaves some files for a later update, with the dropped folders above them. Returns false, and changes nothing, if their new versions
-     * exceed the size, or if one of them or of those folders changes its type.
-     */
-    public boolean defer(PathList files, long maxBytes) {
-        if (files.count() > files.paths().size()) return false;
-        Set<String> paths = new HashSet<>();
-        for (String file : files.paths()) {
-            for (String path = file; !path.isEmpty(); path = TreePaths.parent(path)) paths.add(path);
-        }
-        SortedMap<String, String> entries = new TreeMap<>();
-        BitSet positions = new BitSet();
-        long bytes = 0;
-        int position = -1;
-        for (EntryPair pair : pairs()) {
-            position++;
-            if (!paths.contains(pair.any().path())) continue;
-            boolean isFile = replaced.get(position);
-            if (!isFile && pair.next() instanceof TreeEntry.Folder) continue;
-            if (isFile && pair.next() instanceof TreeEntry.File file) bytes += file.sizeBytes();
-            else if (pair.next() != null) return false;
-            entries.put(pair.any().path(), EntryText.of(pair.next()));
-            positions.set(position);
-        }
-        if (bytes > maxBytes) return false;
-        positions.stream().forEach(deferred -> steps.set(deferred, Step.DEFER));
-        replaced.andNot(positions);
-        deferral = new Deferral(entries);
-        return true;
-    }
-
-    Deferral deferral() {
-        return deferral;
-    }
-
     /** What the update does to the target. */
     public TreeChanges changes() {
         return changes.build();
@@ -448,7 +369,7 @@ public final class UpdatePlan {
 
     /** Fails if the target has changed since the plan was made, and otherwise records the identities of the kept files. */
     void requireCurrent(FileIdentityTable identities) throws IOException {
-        if (changeList != null) changeList.carryIdentities(identities);
+
         FolderComparer comparer = comparer(HashProgress.NONE);
         int position = 0;
         for (EntryPair pair : pairs()) {
@@ -458,8 +379,7 @@ public final class UpdatePlan {
             if (step != Step.KEEP && found.exists() && !found.isFolder()) occupied.set(position);
             Path path = found.path();
             boolean isExpendable = rules == UpdateRules.FORCED || Bytecode.isCache(pair.any());
-            boolean mayChange =
-                    step == Step.LEAVE || step == Step.DEFER || (isExpendable && step != Step.KEEP && !hasFolder(pair));
+            boolean mayChange = step == Step.LEAVE || (isExpendable && step != Step.KEEP && !hasFolder(pair));
             if (Expectation.stampOf(found) != stamps[position++] && !mayChange) {
                 throw new StoreException(
                         StoreException.Kind.EXISTS,
@@ -506,7 +426,7 @@ public final class UpdatePlan {
     }
 
     private Iterable<EntryPair> pairs() {
-        if (changeList != null) return changeList.pairs();
+
         return former == null ? EntryPair.of(List.of(), filter.entriesOf(index)) : former.pairWith(index, filter);
     }
 

@@ -31,8 +31,6 @@ final class UpdatePlanner {
         WRITE,
         REMOVE,
 
-        /** A program has the file open, so a later update writes or removes it. */
-        DEFER,
         /** Writing or removing would lose the user's data. */
         CONFLICT
     }
@@ -65,12 +63,7 @@ final class UpdatePlanner {
             case INCOMING ->
                 rules != UpdateRules.DIVERGED || isExpendable || found.isFolder() ? replace : Step.CONFLICT;
             case LOCAL -> force ? replace : decideEdited(pair, found);
-            case CONFLICTING -> {
-                if (isExpendable) yield replace;
-                yield next == null && rules == UpdateRules.SYNCED
-                        ? Step.NONE
-                        : Step.CONFLICT; // in a sync, an edit beats a deletion
-            }
+            case CONFLICTING -> isExpendable ? replace : Step.CONFLICT;
         };
     }
 
@@ -82,7 +75,7 @@ final class UpdatePlanner {
 
     private Step decideEdited(EntryPair pair, DiskEntry found) {
         if (isCache(pair, found)) return Step.RECOMPILED;
-        return pair.next() instanceof TreeEntry.Folder && rules != UpdateRules.SYNCED ? Step.CONFLICT : Step.LEAVE;
+        return pair.next() instanceof TreeEntry.Folder ? Step.CONFLICT : Step.LEAVE;
     }
 
     private static boolean isCache(EntryPair pair, DiskEntry found) {
@@ -98,7 +91,7 @@ final class UpdatePlanner {
 
     /** A folder makes room for a file or a link only if the update empties it. */
     private Step decideOverFolder(EntryPair pair, Path folder) throws IOException {
-        if (rules == UpdateRules.SYNCED) return Step.WRITE; // what stays in it is renamed with it
+
         try (Stream<Path> below = Files.walk(folder)) {
             if (!below.skip(1)
                     .allMatch(path ->

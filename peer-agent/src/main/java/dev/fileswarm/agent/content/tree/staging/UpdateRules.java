@@ -6,14 +6,12 @@ public enum UpdateRules {
     DOWNLOADED,
     /** For a folder that was pushed: a deletion is an edit too. */
     PUSHED,
-    /** As {@link #PUSHED}, for a sync, which nothing may stop: a folder in the way of a file gets a conflict name. */
-    SYNCED,
     /** As {@link #PUSHED}, for a version that did not build on that push. The files may be its last copy, so none is replaced. */
     DIVERGED,
     /** Everything is overwritten, and every file is hashed instead of trusting its identity. */
     FORCED;
 
     public boolean keepsDeletions() {
-        return this == PUSHED || this == SYNCED || this == DIVERGED;
+        return this == PUSHED || this == DIVERGED;
     }
 }

@@ -67,7 +67,8 @@
  *   hasNewer: ?boolean, isPart: boolean}} ServedFolder
  * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
  *   activity: string, problem: ?string, advice: string, polling: ?string, sync: ?('writer' | 'reader'), behind: ?number,
- *   conflicts: string[], recent: SyncChange[]}} Watch
+ *   conflicts: string[], recent: SyncChange[],
+ *   unshared: {delivery: string, waiting: {problem: string, advice: string}[], heldDeletions: number, heldIncomingDeletions: number}}} Watch
  * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, paths: string[]}} SyncChange
  * @typedef {{artifact: string, tag: string, notice?: number}} Invitation `notice` is the number of its unread message
  */

@@ -1,5 +1,6 @@
 // The state of a synced or watched folder in plain words, and what to do when it waits or has stopped.
 
+import { number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { href } from '/kit/router.js';
 import { Badge, Notice } from '/kit/status.js';
@@ -18,7 +19,8 @@ export function WatchState({ watch }) {
 }
 
 /** @param {Watch} watch */
-function toneOf({ state, activity }) {
+function toneOf({ state, activity, unshared }) {
+  if (state === 'current' && ['sending', 'alone'].includes(unshared.delivery)) return 'info';
   return activity === 'behind' ? 'accent' : TONES[state];
 }
 
@@ -37,7 +39,7 @@ export function folderLink({ artifact, path }) {
  * @param {{watch: Watch}} props
  */
 export function WatchProblem({ watch }) {
-  const { path, artifact, tag, state, activity, problem, advice, polling, behind } = watch;
+  const { path, artifact, tag, state, activity, problem, advice, polling, behind, unshared } = watch;
   const [dialog, setDialog] = useState(/** @type {?{type: Function, copy: WorkingCopy}} */ (null));
   async function review() {
     /** @type {WorkingCopy[]} */
@@ -46,12 +48,19 @@ export function WatchProblem({ watch }) {
     if (!copy) throw new Error(`${path} is missing or was replaced. Bring it back, or share it again.`);
     setDialog({ type: behind === null ? PushAgainDialog : UpdateDialog, copy: { ...copy, tag } });
   }
-  const canReview = state === 'held' || (!watch.sync && state === 'waiting');
-  const title = `${targetOf(watch)} ${activity === 'stopped' ? 'has stopped' : `is ${activity}`}`;
+  const answer = (/** @type {boolean} */ confirms) => () => post('syncs/deletions', { path, artifact, confirms });
+  const causes = unshared.waiting.length < 2 ? [{ problem, advice }] : unshared.waiting.map((cause) => ({ ...cause, problem: `it is waiting for ${cause.problem}` }));
+  const held = unshared.heldDeletions + unshared.heldIncomingDeletions;
+  const actions = watch.sync
+    ? held > 0 &&
+      html`${unshared.heldDeletions > 0 && html`<${ActionButton} action=${answer(false)}>Bring them back<//>`}
+        <${ActionButton} kind="danger" action=${answer(true)}>Delete ${held === 1 ? 'it' : `${number(held)} files`}<//>`
+    : (state === 'held' || state === 'waiting') && html`<${ActionButton} action=${review}>Review<//>`;
+  const title = `${targetOf(watch)} ${{ stopped: 'has stopped', 'needs you': 'needs you' }[activity] ?? `is ${activity}`}`;
   return html`
     ${problem &&
-    html`<${Notice} tone=${toneOf(watch)} title=${title} actions=${canReview && html`<${ActionButton} action=${review}>Review<//>`}>
-      <p class="wrap">${sentence([problem, advice].filter(Boolean).join('; ')).replace(/\.$/, '')}</p>
+    html`<${Notice} tone=${toneOf(watch)} title=${title} actions=${actions}>
+      ${causes.map((cause) => html`<p class="wrap">${sentence([cause.problem, cause.advice].filter(Boolean).join('; ')).replace(/\.$/, '')}</p>`)}
     <//>`}
     ${polling && html`<${Notice} title=${`${targetOf(watch)} is scanned at intervals`}><p class="wrap">${polling}</p><//>`}
     ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${() => setDialog(null)} />`}

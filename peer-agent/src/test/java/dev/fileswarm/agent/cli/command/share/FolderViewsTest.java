@@ -286,7 +286,7 @@ class FolderViewsTest {
     void withdrawing_a_sync_warns_of_what_only_this_machine_has() throws IOException {
         succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
         Files.writeString(annas.resolve(".env"), "PASSWORD=example");
-        await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("has stopped"));
+        await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("needs you"));
 
         assertThat(anna.run("withdraw", annas.toString()).err())
                 .contains(
@@ -300,7 +300,7 @@ class FolderViewsTest {
         succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
         Files.writeString(annas.resolve("plan"), "edited");
         await().untilAsserted(() ->
-                assertThat(anna.run("status").err()).contains("up to date (v2)", "anna changed \"plan\" in v2"));
+                assertThat(anna.run("status").err()).contains("only here (v2)", "anna changed \"plan\" in v2"));
         succeed(anna, "withdraw", "anna/docs:v1", "--forget");
 
         var ran = ben.run("rollback", "anna/docs");

@@ -45,7 +45,7 @@ class ReviewTest extends TwoWritersFixture {
         assertThat(anna.run("readers", folder.getFileName().toString()).status())
                 .isNotZero();
         assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
-        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count)))
+        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count, "--dry-run")))
                 .contains("nothing was synced", "patients/list");
 
         shell("cd annas; mv patients cohort; mv step.tmp step");
@@ -127,14 +127,7 @@ class ReviewTest extends TwoWritersFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "sync",
-                "sync --dry-run",
-                "seed",
-                "link --share --start-gateway",
-                "push --watch",
-                "push --readers ben"
-            })
+            strings = {"sync --dry-run", "seed", "link --share --start-gateway", "push --watch", "push --readers ben"})
     void a_key_stops_every_command_before_it_takes_a_name(String command) throws Exception {
         Path fresh = Files.createDirectory(folder.resolve("fresh" + count));
         Files.writeString(fresh.resolve("deploy"), KEY);
@@ -147,18 +140,45 @@ class ReviewTest extends TwoWritersFixture {
     }
 
     @Test
-    void a_merge_is_reviewed_before_it_fetches() throws Exception {
+    void a_sync_keeps_back_what_the_review_finds_and_publishes_the_rest() throws Exception {
+        shell(
+                "cd annas; mkdir -p patients/smith secrets; echo names > patients/smith/list; echo 1 > secrets/a; echo 2 > run.log");
+        ok(push(anna, annas, "--exclude", "patients/", "--exclude", "*.log", "--exclude", "secrets/"));
+        shell(
+                "cd annas; mv patients cohort; mv secrets ../secrets; mkdir interviews; echo 3 > interviews/a; echo intervews/ > .fileswarmignore");
+        Files.writeString(annas.resolve("deploy"), KEY);
+        String synced = "anna/synced" + count;
+
+        assertThat(anna.run("sync", annas.toString(), synced).err())
+                .contains(
+                        "\"cohort\", \"run.log\", which an earlier push has left out",
+                        "\"interviews\", which a line of .fileswarmignore misses by one letter",
+                        "\"deploy\", which may be secret");
+        assertThat(anna.run("ls", synced).out())
+                .contains("plan")
+                .doesNotContain("cohort", "run.log", "interviews", "deploy");
+
+        assertThat(failed(anna.run("push", annas.toString(), synced, "--allow", "cohort")))
+                .contains("deploy")
+                .doesNotContain("\"cohort\"");
+        assertThat(anna.run("ls", synced).out()).contains("cohort").doesNotContain("run.log");
+        ok(anna.run("withdraw", annas.toString()));
+    }
+
+    @Test
+    void a_merge_publishes_a_secret_only_if_that_is_allowed() throws Exception {
         Path own = Files.createDirectory(folder.resolve("own"));
         Files.writeString(own.resolve(".env"), "PASSWORD=1");
         ok(push(anna, annas, "--readers", "ben"));
 
-        assertThat(failed(ben.run("sync", own.toString(), artifact, "--keep-both")))
-                .contains("--allow .env");
         assertThat(failed(ben.run("sync", own.toString(), artifact, "--dry-run")))
                 .contains("--allow .env");
         assertThat(own.toFile().list()).containsExactly(".env");
+        assertThat(ben.run("sync", own.toString(), artifact, "--keep-both").err())
+                .contains("--allow .env");
+        assertThat(files()).doesNotContain(".env");
 
-        ok(typing(ben, "y").run("sync", own.toString(), artifact, "--keep-both"));
+        ok(ben.run("sync", own.toString(), artifact, "--allow", ".env"));
         assertThat(files()).contains(".env", "plan");
         ok(ben.run("withdraw", own.toString()));
     }

@@ -1,0 +1,54 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.base.time.WorkBudget;
+import dev.fileswarm.agent.content.store.DiskRoom;
+import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.download.tree.ChainVersions;
+import dev.fileswarm.agent.folder.served.LocalFolder;
+import dev.fileswarm.agent.history.HistoryRecorder;
+import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.people.AgentLog;
+import dev.fileswarm.agent.push.TreePublisher;
+import dev.fileswarm.agent.swarm.library.FileHashes;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.sync.store.SyncRecord;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.presence.RolloutWatches;
+import dev.fileswarm.protocol.name.PeerName;
+import org.jspecify.annotations.NullMarked;
+
+/** What every sync of an agent uses. */
+@NullMarked
+public record SyncParts(
+        TrackerClient tracker,
+        RolloutWatches tagEvents,
+        Transfers transfers,
+        FileHashes hashes,
+        ChainVersions chains,
+
+        TreePublisher publisher,
+        HistoryRecorder recorder,
+        DiskRoom room,
+        WorkBudget work,
+        AgentLog notices) {
+    PeerName machine() {
+        return recorder.machine();
+    }
+
+    Artifacts artifacts() {
+        return recorder.artifacts();
+    }
+
+    HistoryStore history() {
+        return recorder.store();
+    }
+
+    Library library() {
+        return transfers.library();
+    }
+
+    LocalFolder folderOf(SyncRecord sync) {
+        return new LocalFolder(recorder.trees(), sync.folder(), sync.artifact());
+    }
+}

@@ -1,0 +1,185 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.sync.store.SyncRecord;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.agent.sync.table.TableState;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a sync has last found, for users and for the commands that wait for it.
+ *
+ * @param isPublishing whether a local change may yet be published without anything else happening
+ * @param waiting the kinds of the paths that wait
+ * @param problem what stops more than single paths; null if nothing does
+ * @param wantedFiles how many are on their way to this machine
+ */
+record SyncReport(
+        WatchStatus status,
+        boolean isPublishing,
+        Set<Obstacle.Reason> waiting,
+        @Nullable AgentException problem,
+        long wantedFiles) {
+    private static final Logger log = LoggerFactory.getLogger(SyncReport.class);
+    private static final int MAX_NAMED_ARRIVALS = 3;
+
+    /** The parts of a status that do not depend on its state. See {@link WatchStatus} for their meanings. */
+    record Basis(
+            SyncRecord sync,
+            long version,
+            List<String> conflicts,
+            @Nullable String polling) {
+        static Basis of(SyncRecord sync, PathTable table, @Nullable String polling) {
+            TableState.Head head = table.state().head();
+            List<String> conflicts = table.list(PathTable.Index.CONFLICTS)
+                    .limit(PathList.MAX_NOTED)
+                    .map(PathRow::path)
+                    .toList();
+            return new Basis(sync, head == null ? 0 : head.id().number(), conflicts, polling);
+        }
+
+        private WatchStatus status(
+                WatchStatus.State state,
+                @Nullable String problem,
+                Advice advice,
+                boolean isBehind,
+                WatchStatus.Unshared unshared) {
+            return new WatchStatus(
+                    sync.path(),
+                    sync.artifact(),
+                    sync.tag(),
+                    version,
+                    state,
+                    problem,
+                    advice.text(),
+                    advice.commands(),
+                    polling,
+                    sync.role(),
+                    isBehind ? Long.valueOf(version) : null,
+                    conflicts,
+                    sync.recent(),
+                    unshared);
+        }
+    }
+
+    static SyncReport atStart(SyncRecord sync) {
+        WatchStatus status = new Basis(sync, 0, List.of(), null)
+                .status(
+                        WatchStatus.State.PENDING,
+                        null,
+                        Advice.NONE,
+                        /* isBehind= */ false,
+                        WatchStatus.Unshared.NOTHING);
+        return new SyncReport(status, /* isPublishing= */ true, Set.of(), null, 0);
+    }
+
+    /** @param isAlone whether no other member is online */
+    static SyncReport of(Basis basis, SyncSession session, boolean isAlone) {
+        PathTable table = session.table;
+        WaitingPaths waiting = new WaitingPaths(basis.sync, table);
+        long wanted = table.count(Obstacle.Reason.FETCHING);
+        boolean isPublishing =
+                session.replica.hasWork() || !session.replica.hasCaughtUp() || table.count(Obstacle.Reason.UNREAD) > 0;
+        WatchStatus.State state = isPublishing || wanted > 0 ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT;
+        if (waiting.problem() != null) state = waiting.needsUser() ? WatchStatus.State.HELD : WatchStatus.State.WAITING;
+        boolean isBehind = !table.hasAll()
+                || !Collections.disjoint(
+                        waiting.reasons(), List.of(Obstacle.Reason.HELD_INCOMING_DELETION, Obstacle.Reason.OPEN));
+        WatchStatus.Unshared unshared = new WatchStatus.Unshared(
+                deliveryOf(table, isAlone),
+                table.waitingFor(Obstacle.Reason.FETCHING)
+                        .limit(MAX_NAMED_ARRIVALS)
+                        .map(PathRow::path)
+                        .toList(),
+                waiting.causes(),
+                table.count(Obstacle.Reason.HELD_DELETION),
+                table.count(Obstacle.Reason.HELD_INCOMING_DELETION));
+        return new SyncReport(
+                basis.status(state, waiting.problem(), waiting.advice(), isBehind, unshared),
+                isPublishing,
+                waiting.reasons(),
+                null,
+                wanted);
+    }
+
+    private static WatchStatus.Delivery deliveryOf(PathTable table, boolean isAlone) {
+        if (table.count(Obstacle.Reason.STAYS_LOCAL) > 0) return WatchStatus.Delivery.LOCAL;
+        if (!table.state().hasUnsent()) return WatchStatus.Delivery.DONE;
+        return isAlone ? WatchStatus.Delivery.ALONE : WatchStatus.Delivery.SENDING;
+    }
+
+    static SyncReport ofProblem(Basis basis, AgentException cause) {
+        boolean isOffline = cause.is(ErrorCode.TRACKER_UNREACHABLE);
+        WatchStatus status = basis.status(
+                isOffline || cause.is(ErrorCode.NO_SOURCE) ? WatchStatus.State.WAITING : WatchStatus.State.HELD,
+                cause.getMessage(),
+                isOffline ? Advice.of("edits wait, and it is tried again") : cause.advice(),
+                /* isBehind= */ false,
+                WatchStatus.Unshared.NOTHING);
+        return new SyncReport(status, /* isPublishing= */ false, Set.of(), cause, 0);
+    }
+
+    /** Words a failure of a sync for its user. */
+    static AgentException explain(SyncRecord sync, @Nullable Throwable cause) {
+        if (cause instanceof AgentException known) {
+            boolean isRemoved = known.kind() == AgentException.Kind.NOT_FOUND
+                    && !known.is(ErrorCode.FILE_NOT_FOUND)
+                    && !known.is(ErrorCode.CHANGE_PRUNED);
+            return isRemoved
+                    ? known.reworded(
+                            sync.target() + " has been removed, or is no longer shared with this machine",
+                            Advice.of("your files stay; to end the sync: ")
+                                    .command("withdraw " + ShellWord.of(sync.path())))
+                    : known;
+        }
+        Throwable ofDisk = cause instanceof Exception && cause.getCause() instanceof IOException inner ? inner : cause;
+        return Optional.ofNullable(ofDisk)
+                .filter(Exception.class::isInstance)
+                .flatMap(e -> DiskProblems.explain((Exception) e))
+                .orElseGet(() -> {
+                    log.warn("the sync of {} has failed", sync.path(), cause);
+                    return ErrorCode.FOLDER_NOT_WATCHED.exception("it has failed: " + cause, "it is tried again");
+                });
+    }
+
+    /** The same while the sync has news that it has not looked at. */
+    SyncReport pending() {
+        boolean isCurrent = status.state() == WatchStatus.State.CURRENT;
+        return new SyncReport(
+                isCurrent ? status.with(WatchStatus.State.PENDING) : status,
+                problem == null,
+                waiting,
+                problem,
+                wantedFiles);
+    }
+
+    /** Whether the sync has done all that it can do at once. */
+    boolean isIdle() {
+        return !isPublishing && wantedFiles == 0;
+    }
+
+    boolean lacksSource() {
+        return waiting.contains(Obstacle.Reason.NO_SOURCE) || (problem != null && problem.is(ErrorCode.NO_SOURCE));
+    }
+
+    /** Identifies the kinds of trouble, so that each is told once. Empty if there is none. */
+    Optional<String> cause() {
+        if (problem != null) return Optional.of(problem.code());
+        return Optional.of(waiting).filter(kinds -> !kinds.isEmpty()).map(Set::toString);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sync.disk.SyncTiming;
+import dev.fileswarm.agent.sync.plan.Sources;
+import dev.fileswarm.agent.sync.remote.SyncFetches;
+import dev.fileswarm.agent.sync.store.SyncCache;
+import dev.fileswarm.agent.sync.table.Revision;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.name.PeerName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the planner's questions about bytes and members. The sync's thread uses it. */
+@NullMarked
+final class SyncSources implements Sources {
+    private static final Logger log = LoggerFactory.getLogger(SyncSources.class);
+
+    private final SyncParts parts;
+    private final ArtifactId artifact;
+    private final SyncTiming timing;
+    private final SyncFetches fetches;
+    private final SyncCache cache;
+    private final Map<ContentId, Long> lostSinceNanos = new HashMap<>();
+    private final Map<String, Boolean> absences = new HashMap<>();
+    private @Nullable Set<String> formerStates;
+
+    SyncSources(SyncParts parts, ArtifactId artifact, SyncTiming timing, SyncFetches fetches, SyncCache cache) {
+        this.parts = parts;
+        this.artifact = artifact;
+        this.timing = timing;
+        this.fetches = fetches;
+        this.cache = cache;
+    }
+
+    /** Forgets the answers of the tracker and of history. */
+    void refresh() {
+        absences.clear();
+        formerStates = null;
+        lostSinceNanos.values().removeIf(since -> System.nanoTime() - since > 10 * timing.minuteNanos());
+    }
+
+    @Override
+    public Supply want(ContentId content) {
+        return fetches.want(content);
+    }
+
+    @Override
+    public boolean isLost(ContentId content) {
+        return content.sizeBytes() > 0
+                && cache.find(content).isEmpty()
+                && System.nanoTime() - lostSinceNanos.computeIfAbsent(content, _ -> System.nanoTime())
+                        >= timing.minuteNanos();
+    }
+
+    @Override
+    public boolean isAbsent(String author) {
+        return absences.computeIfAbsent(author, _ -> {
+            try {
+                List<PeerName> writers = new ArrayList<>(List.of(artifact.owner()));
+                parts.artifacts().writers().list(artifact.latest()).stream()
+                        .filter(writer -> !writer.removed())
+                        .forEach(writer -> writers.add(new PeerName(writer.name())));
+                if (!author.equals(Revision.UNKNOWN_AUTHOR)) return !writers.contains(new PeerName(author));
+                for (PeerName writer : writers) {
+                    if (!parts.tracker().isOnline(writer)) return false;
+                }
+                return true;
+            } catch (AgentException | IOException e) {
+                log.debug("the writers of {} are unknown: {}", artifact, e.toString());
+                return false;
+            }
+        });
+    }
+
+    @Override
+    public boolean isFormer(String path, ContentId content) {
+        try {
+            if (formerStates == null)
+                formerStates = parts.history().records(artifact).files().stream()
+                        .filter(kept -> kept.reason() != KeptFile.Reason.DISCARDED)
+                        .map(kept -> kept.content() + kept.path())
+                        .collect(Collectors.toSet());
+            return formerStates.contains(content + path);
+        } catch (IOException e) {
+            log.info("history cannot be read: {}", e.toString());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,339 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.base.layout.OwnFiles;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
+import dev.fileswarm.agent.folder.working.Checkout;
+import dev.fileswarm.agent.folder.working.FolderScans;
+import dev.fileswarm.agent.platform.mounts.MountTable;
+import dev.fileswarm.agent.push.PushSupervisor;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.artifact.SyncMark;
+import dev.fileswarm.agent.service.artifact.SyncPreview;
+import dev.fileswarm.agent.service.artifact.SyncRequest;
+import dev.fileswarm.agent.service.artifact.SyncRole;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
+import dev.fileswarm.agent.service.error.TreeProblems;
+import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.service.offer.OfferNames;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
+import dev.fileswarm.agent.sync.remote.ChainTag;
+import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
+import dev.fileswarm.agent.sync.store.SyncRecord;
+import dev.fileswarm.agent.sync.store.SyncStore;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The checks of {@code sync}, its preview, and the creation of a new artifact. The loop does all the rest. */
+final class SyncStart {
+
+    private final SyncParts parts;
+    private final SyncRequest request;
+    private final SyncRecord sync;
+
+    /** Null if the artifact is new. */
+    private final @Nullable ArtifactVersion version;
+
+    private final SyncRole role;
+
+    /** Whether this folder is synced with this tag already. */
+    private final boolean isRunning;
+
+    /** Fails if the folder cannot be synced. */
+    SyncStart(SyncParts parts, SyncRequest request, List<WatchStatus> others)
+            throws AgentException, IOException, InterruptedException {
+        Reference tag = parts.publisher().tagOf(request.target());
+        Path path = RealPaths.ofNearest(Path.of(request.path()));
+        this.parts = parts;
+        this.request = request;
+        List<String> mounts = MountTable.current().above(path);
+        SyncRecord asWriter = new SyncRecord(
+                SyncRecord.FORMAT,
+                path.toString(),
+                tag.artifact(),
+                tag.selector().toString(),
+                SyncRole.WRITER,
+                mounts,
+                /* adopts= */ true,
+                List.of());
+        this.role = readRole();
+        this.sync = asWriter.as(role);
+        requireUsable(path, others);
+        this.isRunning = others.stream()
+                .anyMatch(other -> other.sync() != null && Path.of(other.path()).equals(path));
+        boolean isOwn = tag.artifact().owner().equals(parts.machine());
+        if (!isOwn && !(request.writers().isEmpty() && request.readers().isEmpty()))
+            throw ErrorCode.NOT_ALLOWED.exception(
+                    "only " + tag.artifact().owner() + " can add machines to " + tag.artifact(),
+                    "leave out --with and --readers");
+        for (String writer : request.writers()) { // before anything is published
+            PeerName name = UserInput.peerName(writer);
+            TrackerProblems.explaining(() -> parts.tracker().peer(name));
+        }
+        this.version = isOwn && parts.publisher().currentVersion(request.target()) == null ? null : readTag();
+
+        if (version != null && request.target().owner() == null) requireMeant(version);
+    }
+
+    /** A user who shares another folder under a name that is taken expects a new, private artifact. */
+    private void requireMeant(ArtifactVersion existing) throws AgentException, IOException, InterruptedException {
+        boolean invites = !request.writers().isEmpty() || !request.readers().isEmpty();
+        if (!(invites || (isPublic() && hasFiles())) || isWorkingCopy()) return;
+        String members = (request.writers().isEmpty() ? "" : " --with " + String.join(",", request.writers()))
+                + (request.readers().isEmpty() ? "" : " --readers " + String.join(",", request.readers()));
+        String free = findFreeName();
+        throw ErrorCode.NAME_REFUSED.exception(
+                "nothing was synced, because " + existing.artifact() + " is another folder, which "
+                        + (isPublic() ? "every machine can read" : "has readers of its own") + "; name this one "
+                        + free + ", or name it " + existing.artifact() + " to merge the two",
+                Advice.ofCommand("sync " + ShellWord.of(sync.path()) + " " + free + members));
+    }
+
+    private String findFreeName() throws AgentException, IOException {
+        for (int number = 2; ; number++) {
+            String name = OfferNames.artifactName(request.target().name().value(), number);
+            if (parts.publisher().currentVersion(PushTarget.parse(name)) == null) return name;
+        }
+    }
+
+    private boolean isPublic() {
+        return version != null && !version.scope().isPrivate();
+    }
+
+    private void requireUsable(Path path, List<WatchStatus> others) throws AgentException {
+        if (!parts.history().isOn())
+            throw ErrorCode.FILE_REFUSED.exception(
+                    "a sync needs history, which undoes its deletions",
+                    "remove \"history-size\" from the settings, and restart the agent");
+        if (path.getParent() == null || (Files.exists(path) && !Files.isDirectory(path)))
+            throw ErrorCode.FILE_REFUSED.exception(
+                    path + " is not a folder that can be synced",
+                    path.getParent() == null
+                            ? "name a folder other than the root"
+                            : "name the folder that has this file");
+        if (parts.publisher().isSubscribed(path))
+            throw ErrorCode.FILE_REFUSED.exception(path + " belongs to a subscription", "choose another folder");
+        for (WatchStatus other : others) {
+            Path watched = Path.of(other.path());
+            Reference target = other.artifact().at(new Reference.Tag(other.tag()));
+            boolean isSameTag = target.equals(sync.target());
+            boolean overlaps = watched.startsWith(path) || path.startsWith(watched);
+            boolean hasMoved = other.sync() != null && Files.notExists(watched);
+            if (isSameTag ? watched.equals(path) || hasMoved : !overlaps) continue;
+            throw ErrorCode.FILE_REFUSED.exception(
+                    watched + " is already " + (other.sync() == null ? "watched for " : "synced with ")
+                            + target
+                            + (overlaps && !watched.equals(path)
+                                    ? ", and one such folder cannot be inside another"
+                                    : ""),
+                    Advice.of("choose another folder or name, or end that first: ")
+                            .command("withdraw " + ShellWord.of(watched.toString())));
+        }
+    }
+
+    SyncRecord record() {
+        return sync;
+    }
+
+    private boolean hasFiles() throws IOException {
+        if (!Files.isDirectory(sync.folder()) || Folders.isVacant(sync.folder())) return false;
+        try (Stream<Path> children = Files.list(sync.folder())) {
+            return children.anyMatch(child -> !child.getFileName().toString().startsWith(OwnFiles.SYNC_PREFIX));
+        }
+    }
+
+    private boolean isWorkingCopy() throws IOException, InterruptedException {
+        if (isRunning) return true;
+        if (!Files.isDirectory(sync.folder())) return false;
+        try (Checkout checkout = parts.folderOf(sync).open().orElse(null)) {
+            return checkout != null && checkout.isWhole();
+        }
+    }
+
+    /** Fails if the tracker cannot be asked, because a remembered answer may be outdated. */
+    private ArtifactVersion readTag() throws AgentException, IOException {
+        ResolvedVersion resolved = parts.artifacts().lookup().resolve(sync.target());
+        if (resolved.cached())
+            throw ErrorCode.TRACKER_UNREACHABLE.exception(
+                    "the tracker cannot be reached", Advice.toRepeat("repeat the command"));
+        return resolved.version();
+    }
+
+    private SyncRole readRole() throws AgentException, IOException {
+        try {
+            parts.artifacts().moves().requireWritable(request.target());
+            return SyncRole.WRITER;
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.NOT_ALLOWED)) return SyncRole.READER;
+            throw e;
+        }
+    }
+
+    SyncPreview preview(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
+        if (version == null) return new SyncPreview(sync.target(), role, true, false, false, 0, present, 0);
+        if (!hasFiles()) return new SyncPreview(sync.target(), role, false, false, isPublic(), version.files(), 0, 0);
+        try (Checkout checkout =
+                        parts.folderOf(sync).open().filter(Checkout::isWhole).orElse(null);
+                TreeIndex index = TreeIndex.open(entriesOf(version))) {
+            MergeCount count = MergeCount.of(
+                    sync.folder(),
+                    checkout == null ? null : checkout.base(),
+                    index,
+                    new HashingEvents(request.target().name().value(), listener));
+            long published = role == SyncRole.READER ? 0 : Math.max(0, present - count.present()) + count.published();
+            return new SyncPreview(
+                    sync.target(),
+                    role,
+                    false,
+                    checkout == null && !isRunning,
+                    isPublic(),
+                    count.fetched(),
+                    published,
+                    count.setAside());
+        }
+    }
+
+    private Path entriesOf(ArtifactVersion wanted) throws AgentException, IOException, InterruptedException {
+        try {
+            return parts.chains().entriesOf(wanted);
+        } catch (AgentException e) {
+            throw explain(e, wanted);
+        }
+    }
+
+    private static AgentException explain(AgentException failure, ArtifactVersion wanted) {
+        if (!failure.is(ErrorCode.NO_SOURCE)) return failure;
+        return failure.reworded(
+                wanted.pushedBy() + " has pushed v" + wanted.number() + ", and no machine that is online has it",
+                Advice.of("repeat this when " + wanted.pushedBy()
+                                + " is back; a sync that runs already goes on by itself: ")
+                        .command("status"));
+    }
+
+    /** The files that a push would take. Reads none. */
+    private long countFiles() throws AgentException, IOException, InterruptedException {
+        AtomicLong files = new AtomicLong();
+        try {
+            ExtraEntries.find(
+                    List.of(),
+                    sync.folder(),
+                    PathFilter.ALL,
+                    FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles(),
+                    ExtraEntries.Depth.FILES_ONLY,
+                    _ -> files.incrementAndGet());
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        }
+        return files.get();
+    }
+
+    /** A user who names members expects that no other machine can read the folder. */
+    void reviewMembers() throws AgentException {
+        List<String> members = Stream.concat(request.writers().stream(), request.readers().stream())
+                .distinct()
+                .toList();
+        if (version == null || members.isEmpty() || hasReaders()) return;
+        Review review = new Review(request.allowed());
+        review.add(
+                Kind.PUBLIC,
+                sync.artifact() + " is public, so every machine could read each later edit, not only "
+                        + String.join(", ", members),
+                Advice.of("to make it private first: ")
+                        .command("readers " + ShellWord.of(sync.artifact()) + " add " + members.getFirst()));
+        review.enforce("synced");
+    }
+
+    /** Whether the artifact is private now. Its current version may be from its public time. */
+    private boolean hasReaders() throws AgentException {
+        return parts.artifacts().readers().find(sync.artifact().latest()).isPresent();
+    }
+
+    /** Fails for what the review would keep back of the folder's files. */
+    void reviewFiles(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        if (role == SyncRole.READER || !hasFiles()) return;
+        List<String> allowed = new ArrayList<>(request.allowed());
+        Stream.of(Kind.STALE, Kind.EMPTY).map(Kind::word).forEach(allowed::add);
+        PushRequest dry = PushRequest.of(sync.folder(), request.target())
+                .options(new PushOptions(List.of(), SymbolicLinkPolicy.KEEP_OUTSIDE, /* snapshot= */ false))
+                .attributes(SyncMark.AUTOMATIC.attributes())
+                .readers(version == null ? firstReaders() : List.of())
+                .allowed(allowed)
+                .build();
+        Review.enforce(
+                "synced",
+                parts.publisher()
+                        .preview(dry, PushSupervisor.NONE, _ -> {}, listener)
+                        .findings());
+    }
+
+    void requireConsent() throws AgentException, IOException, InterruptedException {
+        if (version != null && !request.keepsBoth() && hasFiles() && !isWorkingCopy())
+            throw ErrorCode.FILE_EXISTS.exception(
+                    sync.path() + " has files already, which the sync would merge with " + sync.target(),
+                    "add --keep-both to do that, or choose an empty folder");
+    }
+
+    /** Creates the folder and the artifact if they are missing, and returns the sync's record. A former sync's table stays. */
+    SyncRecord create(@Nullable SyncRecord former, SyncStore store)
+            throws AgentException, IOException, InterruptedException {
+        boolean adopts = former == null ? version != null && hasFiles() && isWorkingCopy() : former.adopts();
+        Files.createDirectories(sync.folder());
+        if (former == null) store.delete(sync);
+        if (version == null) {
+            // A new artifact is private from its first version on.
+            parts.artifacts().readers().replace(sync.artifact().latest(), firstReaders());
+            try (ServedCheckpoint checkpoints = new ServedCheckpoint(
+                    store.folderOf(sync).resolve(SyncSession.CHECKPOINTS), parts.chains(), parts.library())) {
+                ChainTag.create(sync, parts.artifacts(), checkpoints);
+            }
+        }
+        return new SyncRecord(
+                SyncRecord.FORMAT,
+                sync.path(),
+                sync.artifact(),
+                sync.tag(),
+                role,
+                sync.mounts(),
+                adopts,
+                former == null ? List.of() : former.recent());
+    }
+
+    /** The writers can read without being on the list. */
+    private List<String> firstReaders() {
+        return request.readers().isEmpty() ? List.of(parts.machine().value()) : request.readers();
+    }
+
+    /** Call this once the artifact exists. */
+    void addMembers() throws AgentException, IOException {
+        Reference artifact = sync.artifact().latest();
+        for (String writer : request.writers()) parts.artifacts().writers().add(artifact, new PeerName(writer));
+        if (version == null || request.readers().isEmpty() || !hasReaders()) return;
+        for (String reader : request.readers()) parts.artifacts().readers().add(artifact, reader);
+    }
+}

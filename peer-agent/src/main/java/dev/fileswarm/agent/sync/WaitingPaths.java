@@ -1,0 +1,202 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.platform.usage.FileUsage;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.sync.disk.Companions;
+import dev.fileswarm.agent.sync.store.SyncRecord;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Words the paths of a sync that wait, each cause with its remedy. */
+final class WaitingPaths {
+    /** With more paths of one kind, the status does not tell their causes apart. */
+    private static final int MAX_SORTED = 200;
+
+    /** The kinds that end only if the user does something. */
+    private static final Set<Obstacle.Reason> NEEDING_USER = EnumSet.of(
+            Obstacle.Reason.HELD_DELETION,
+            Obstacle.Reason.HELD_INCOMING_DELETION,
+            Obstacle.Reason.KEPT_BACK,
+            Obstacle.Reason.WAS_IGNORED,
+            Obstacle.Reason.LINK_LEADS_OUTSIDE,
+            Obstacle.Reason.IMPOSSIBLE_NAME,
+            Obstacle.Reason.SPECIAL,
+            Obstacle.Reason.UNREADABLE,
+            Obstacle.Reason.NOT_WRITABLE,
+            Obstacle.Reason.IGNORED_FILES_IN_THE_WAY);
+
+    private static final Set<Obstacle.Reason> PASSING = EnumSet.of(
+            Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE, Obstacle.Reason.NO_ROOM);
+
+    private static final String IGNORING = "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out";
+    private static final String AFTER_CRASH = "after a crash, open and close it once";
+
+    private final SyncRecord sync;
+    private final List<WatchStatus.Waiting> causes = new ArrayList<>();
+    private final Set<Obstacle.Reason> reasons = EnumSet.noneOf(Obstacle.Reason.class);
+
+    WaitingPaths(SyncRecord sync, PathTable table) {
+        this.sync = sync;
+        Stream.concat(NEEDING_USER.stream(), PASSING.stream()).forEach(reason -> {
+            long count = table.count(reason);
+            if (count == 0) return;
+            reasons.add(reason);
+            List<PathRow> rows = table.waitingFor(reason).limit(MAX_SORTED).toList();
+            Map<String, List<String>> byDetail = rows.stream()
+                    .collect(Collectors.groupingBy(
+                            row -> detailOf(count > MAX_SORTED ? rows.getFirst() : row),
+                            TreeMap::new,
+                            Collectors.mapping(PathRow::path, Collectors.toList())));
+            byDetail.forEach((detail, paths) ->
+                    add(reason, Printable.escaped(detail), count > MAX_SORTED ? count : paths.size(), paths));
+        });
+    }
+
+    private static String detailOf(PathRow row) {
+        return Objects.requireNonNull(row.waiting()).detail();
+    }
+
+    /** The kinds of waiting paths. */
+    Set<Obstacle.Reason> reasons() {
+        return reasons;
+    }
+
+    List<WatchStatus.Waiting> causes() {
+        return causes;
+    }
+
+    boolean needsUser() {
+        return !Collections.disjoint(reasons, NEEDING_USER);
+    }
+
+    /** All causes in one sentence; null if no path waits. */
+    @Nullable
+    String problem() {
+        if (causes.isEmpty()) return null;
+        return causes.stream()
+                .map(WatchStatus.Waiting::problem)
+                .collect(Collectors.joining("; and ", "it syncs everything except ", ""));
+    }
+
+    Advice advice() {
+        return causes.stream()
+                .map(WatchStatus.Waiting::remedy)
+                .distinct()
+                .reduce((all, next) -> all.and("; ").and(next))
+                .orElse(Advice.NONE);
+    }
+
+    private void add(Obstacle.Reason reason, String detail, long count, List<String> paths) {
+        // The paths of a deletion share one answer, so a few of them are enough.
+        boolean isDeletion =
+                reason == Obstacle.Reason.HELD_DELETION || reason == Obstacle.Reason.HELD_INCOMING_DELETION;
+        String names = new PathList(count, paths).names(isDeletion ? 5 : PathList.MAX_NOTED);
+        String detailed = detail.isEmpty() ? names : names + " (" + detail + ")";
+        switch (reason) {
+            case HELD_DELETION ->
+                add(
+                        "a deletion, because it would delete " + Count.of(count, "file") + " on every machine: "
+                                + names,
+                        Advice.of("to confirm that: ")
+                                .command(sync.arguments("push") + " --allow deletion")
+                                .and("; to take it back: ")
+                                .command("get --history " + ShellWord.of(sync.path())));
+            case HELD_INCOMING_DELETION ->
+                add(
+                        "a version that was pushed without a sync, because it would delete " + Count.of(count, "file")
+                                + " here: " + names,
+                        Advice.of("to undo that for everyone: ")
+                                .command("rollback " + ShellWord.of(sync.target()))
+                                .and("; to accept it: ")
+                                .command(sync.arguments("sync") + " --allow deletion"));
+            case KEPT_BACK ->
+                add(
+                        names + describeFinding(detail),
+                        Advice.of(IGNORING + "; to publish it: ").command(allowing(detail, paths)));
+            case WAS_IGNORED ->
+                add(
+                        names + ", which the rules have left out until a move or a colleague changed that",
+                        Advice.of(IGNORING + "; to publish it: ")
+                                .command(allowing(Finding.Kind.EXCLUDED.word(), List.of())));
+            case LINK_LEADS_OUTSIDE ->
+                add(names + ", because a link must not lead outside the folder", Advice.of(IGNORING));
+            case SPECIAL -> add(names + ", because sockets, pipes and devices cannot be synced", Advice.of(IGNORING));
+            case IMPOSSIBLE_NAME -> add(detailed, Advice.of("rename such a path on the machine that has it"));
+            case UNREADABLE ->
+                add(detailed + ", which cannot be read", Advice.of("make it readable for the agent's account"));
+            case NOT_WRITABLE ->
+                add(
+                        detailed + ", which cannot be changed here",
+                        Advice.of("make its folder writable for the agent's account"));
+            case IGNORED_FILES_IN_THE_WAY ->
+                add(
+                        names + ", which is to become a file, but has files that are left out",
+                        Advice.of("move those files elsewhere"));
+            case UNFINISHED ->
+                add(
+                        detailed,
+                        detail.equals(Companions.PENDING_LOG)
+                                ? Advice.of("a database follows when it is closed; " + AFTER_CRASH)
+                                : Advice.of("a file follows when it is finished; to publish it as it is: ")
+                                        .command(allowing(Finding.Kind.INCOMPLETE.word(), paths)));
+            case OPEN -> {
+                if (detail.isEmpty())
+                    add(
+                            names + ", which a program has open",
+                            Advice.of("the newer version arrives when you close it; " + AFTER_CRASH));
+                else add(names + ", which a program may be writing (" + detail + ")", Advice.of(FileUsage.REMEDY));
+            }
+            case NO_ROOM ->
+                add(names + ", for which the disk has no room", Advice.of("it arrives when you have freed some space"));
+            case NO_SOURCE ->
+                add(
+                        names + ", which no machine that is online has",
+                        Advice.of("it arrives when " + (detail.isEmpty() ? "a member that has it" : detail)
+                                + " can send it"));
+            default -> throw new IllegalArgumentException(reason + " is not listed");
+        }
+    }
+
+    private static String describeFinding(String kind) {
+        return switch (Finding.Kind.valueOf(kind.toUpperCase(Locale.ROOT))) {
+            case RESTRICTED -> ", whose read access is restricted here";
+            case PRIVATE -> ", which another private folder has too";
+            case EXCLUDED -> ", which an earlier push has left out";
+            case NESTED -> ", which is a second copy of the synced folder";
+            case NAME -> ", which a line of " + ScanOptions.IGNORE_FILE + " misses by one letter";
+            default -> ", which may be secret";
+        };
+    }
+
+    /** The command that publishes a single path, or else all paths of a kind. */
+    private String allowing(String kind, List<String> paths) {
+        boolean isNamed = paths.size() == 1
+                && !Finding.Kind.isWord(paths.getFirst())
+                && !paths.getFirst().startsWith("-");
+        return sync.arguments("push") + " --allow " + ShellWord.of(isNamed ? paths.getFirst() : kind);
+    }
+
+    private void add(String problem, Advice remedy) {
+        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands()));
+    }
+}

@@ -1,0 +1,262 @@
+package dev.fileswarm.agent.sync.disk;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.time.Supervisor;
+import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.HashedFile;
+import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.TimestampGuard;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
+import dev.fileswarm.agent.peer.wire.FilesRequest;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.files.FileIdentity;
+import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.agent.swarm.library.FileHashes;
+import dev.fileswarm.agent.sync.store.SyncCache;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import java.io.IOException;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Hashes the changed files of a synced folder on threads of its own. A large file delays no small one. Thread-safe. */
+@NullMarked
+public final class FileReads implements AutoCloseable {
+    private static final String CHANGING = "it keeps changing";
+    private static final int MAX_BATCH = 1_000;
+
+    /** Gets each result, on any thread. */
+    public interface Listener {
+        void hashed(PathRow asked, Local result);
+    }
+
+    /**
+     * What the reads use.
+     *
+     * @param isWriter whether a file may be published, and so needs a review and a copy in the cache
+     */
+    public record Parts(
+            Path root,
+            SyncTiming timing,
+            RecentChanges changes,
+            PathReview review,
+            SyncCache cache,
+            FileHashes hashes,
+            BooleanSupplier isWriter) {}
+
+    private final Parts parts;
+    private final Listener listener;
+    private final Lane small = new Lane(MAX_BATCH);
+    private final Lane large = new Lane(1);
+
+    public FileReads(Parts parts, Listener listener) {
+        this.parts = parts;
+        this.listener = listener;
+        Stream.of(small, large).forEach(lane -> lane.thread.start());
+    }
+
+    public void add(PathRow row) {
+        (isLarge(row.disk().identity()) ? large : small).add(row);
+    }
+
+    private static boolean isLarge(FileIdentity identity) {
+        return identity.sizeBytes() > FilesRequest.MAX_FILE_BYTES;
+    }
+
+    /** Whether small files are still being hashed, which had better share a version with those that are. */
+    public boolean hasSmallFiles() {
+        return small.isBusy();
+    }
+
+    private final class Lane {
+        private final int maxBatch;
+        private final Thread thread =
+                Thread.ofPlatform().daemon().name("hash synced files").unstarted(() -> Supervisor.run(this::run));
+
+        @GuardedBy("this")
+        private final SequencedMap<String, PathRow> queue = new LinkedHashMap<>();
+
+        @GuardedBy("this")
+        private Set<PathRow> running = Set.of();
+
+        Lane(int maxBatch) {
+            this.maxBatch = maxBatch;
+        }
+
+        synchronized void add(PathRow row) {
+            if (!running.contains(row)) queue.put(row.path(), row);
+            notifyAll();
+        }
+
+        synchronized boolean isBusy() {
+            return !queue.isEmpty() || !running.isEmpty();
+        }
+
+        private synchronized List<PathRow> take() throws InterruptedException {
+            while (queue.isEmpty()) wait();
+            List<PathRow> batch = new ArrayList<>();
+            while (batch.size() < maxBatch && !queue.isEmpty())
+                batch.add(queue.pollFirstEntry().getValue());
+            running = Set.copyOf(batch);
+            return batch;
+        }
+
+        private void run() throws InterruptedException {
+            while (true) {
+                Map<PathRow, Local> results = Map.of();
+                try {
+                    results = read(take(), this);
+                } finally {
+                    synchronized (this) {
+                        running = Set.of();
+                        results.forEach(listener::hashed);
+                    }
+                }
+            }
+        }
+    }
+
+    private Map<PathRow, Local> read(List<PathRow> rows, Lane lane) throws InterruptedException {
+        IncompleteFiles incomplete = new IncompleteFiles();
+        incomplete.expect(rows.stream().map(this::locate));
+        Map<PathRow, Local> results = new LinkedHashMap<>();
+        for (PathRow row : rows) {
+            try {
+                results.put(row, read(row, incomplete, lane));
+            } catch (IOException e) {
+                if (Thread.interrupted()) throw new InterruptedException("the sync has ended");
+                results.put(
+                        row,
+                        e instanceof NoSuchFileException
+                                ? Local.UNSEEN
+                                : blocked(Obstacles.unreadable(e), row.disk().identity()));
+            }
+        }
+        if (parts.isWriter.getAsBoolean()) keepBackPrivateFiles(results);
+        results.forEach((row, result) -> {
+            if (result.entry() instanceof PathEntry.File file && (parts.isWriter.getAsBoolean() && !row.isGuarded()))
+                parts.cache.keep(file.content(), FileBytes.of(locate(row)), /* isOwn= */ isNews(row, file));
+        });
+        return results;
+    }
+
+    private Local read(PathRow row, IncompleteFiles incomplete, Lane lane) throws IOException, InterruptedException {
+        Path file = locate(row);
+        FileStatus status = FileStatus.of(file, LinkOption.NOFOLLOW_LINKS);
+        FileIdentity identity = status.identity();
+        if (status.kind() != FileStatus.Kind.FILE) return Local.UNSEEN;
+        Optional<String> unfinished = awaitRest(row.path(), identity)
+                ? incomplete.reasonFor(file).filter(_ -> !parts.review.allowsUnfinished(row.path()))
+                : Optional.of(CHANGING);
+        if (Companions.isPending(file)) unfinished = Optional.of(Companions.PENDING_LOG);
+        if (unfinished.isPresent())
+            return blocked(
+                    Obstacle.Reason.UNFINISHED.with(unfinished.get()),
+                    row.disk().identity());
+        if (isLarge(identity) && lane.equals(small)) return Local.unread(identity);
+        TimestampGuard guard = new TimestampGuard();
+        guard.note(identity);
+        Thread.sleep(guard.delay(Instant.now()));
+
+        ContentId content = hash(file, identity);
+        if (content == null || !FileIdentity.of(file, LinkOption.NOFOLLOW_LINKS).equals(identity))
+            return blocked(Obstacle.Reason.UNFINISHED.with(CHANGING), identity);
+        boolean isExecutable = Ability.FILE_MODES.isAvailable()
+                ? status.isExecutable()
+                : row.base().entry() instanceof PathEntry.File base && base.isExecutable();
+        PathEntry.File entry = new PathEntry.File(content, isExecutable, identity.modifiedNanos());
+        Optional<Obstacle> objection = parts.isWriter.getAsBoolean() && isNews(row, entry)
+                ? parts.review.objectionTo(row.path(), !row.isTracked(), file, status)
+                : Optional.empty();
+        return objection.map(obstacle -> blocked(obstacle, identity)).orElse(Local.of(entry, identity));
+    }
+
+    /** Waits for a moment if that is enough, and returns whether the file has rested. */
+    private boolean awaitRest(String path, FileIdentity identity) throws InterruptedException {
+        // A file server's clock may be ahead.
+        long ageNanos = Math.abs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - identity.changedNanos());
+        long leftNanos = parts.changes
+                .restLeft(path, System.nanoTime())
+                .orElse(parts.timing.quiet().toNanos() - ageNanos);
+        if (leftNanos > parts.timing.quiet().toNanos()) return false;
+        TimeUnit.NANOSECONDS.sleep(leftNanos);
+        return true;
+    }
+
+    /** Returns null if the file has changed meanwhile. */
+    private @Nullable ContentId hash(Path file, FileIdentity identity) throws IOException, InterruptedException {
+        if (!isLarge(identity)) return new StreamHasher().hash(file, LinkOption.NOFOLLOW_LINKS);
+        try {
+            HashedFile hashed = ContentHasher.hash(file, ChunkLayout::standard, HashProgress.NONE);
+            parts.hashes.keep(hashed.manifest());
+            return hashed.content();
+        } catch (IOException e) {
+            if (FileIdentity.of(file, LinkOption.NOFOLLOW_LINKS).equals(identity)) throw e;
+            return null;
+        }
+    }
+
+    private static boolean isNews(PathRow row, PathEntry.File file) {
+        return Stream.of(row.base().entry(), row.head().entry())
+                .noneMatch(known ->
+                        known instanceof PathEntry.File other && other.content().equals(file.content()));
+    }
+
+    private void keepBackPrivateFiles(Map<PathRow, Local> results) {
+        Map<ContentId, String> news = new HashMap<>();
+        results.forEach((row, result) -> {
+            if (result.entry() instanceof PathEntry.File file && isNews(row, file))
+                news.putIfAbsent(file.content(), row.path());
+        });
+        Function<String, @Nullable Obstacle> objections;
+        try {
+            objections = parts.review.objectionsTo(news)::get;
+        } catch (IOException e) {
+            objections = _ -> Obstacles.unreadable(e);
+        }
+        for (Map.Entry<PathRow, Local> result : results.entrySet()) {
+            String path = result.getValue().entry() instanceof PathEntry.File file ? news.get(file.content()) : null;
+            Obstacle obstacle = path == null ? null : objections.apply(path);
+            if (obstacle != null)
+                result.setValue(blocked(obstacle, result.getValue().identity()));
+        }
+    }
+
+    private static Local blocked(Obstacle obstacle, FileIdentity identity) {
+        return Local.blocked(obstacle, /* isFolder= */ false, identity);
+    }
+
+    private Path locate(PathRow row) {
+        return PathNames.current().locate(parts.root, row.path());
+    }
+
+    @Override
+    public void close() {
+        Stream.of(small, large).forEach(lane -> lane.thread.interrupt());
+        Stream.of(small, large).forEach(lane -> Threads.awaitEnd(lane.thread));
+    }
+}

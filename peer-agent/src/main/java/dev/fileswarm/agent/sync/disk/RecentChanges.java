@@ -1,0 +1,109 @@
+package dev.fileswarm.agent.sync.disk;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the operating system's events, and knows how long each file has been changing. Takes the time in nanoseconds. Thread-safe. */
+@NullMarked
+public final class RecentChanges {
+    /** Beyond this, a walk is cheaper. */
+    static final int MAX_PATHS = 100_000;
+
+    /** The path of an event that stands for any change. */
+    public static final String ALL = "";
+
+    private record Series(long firstNanos, long lastNanos) {}
+
+    private final SyncTiming timing;
+
+    @GuardedBy("this")
+    private final SequencedSet<String> untaken = new LinkedHashSet<>();
+
+    /** The one that has changed last comes last. */
+    @GuardedBy("this")
+    private final SequencedMap<String, Series> series = new LinkedHashMap<>();
+
+    /** The times until which the vanished paths wait, in the order of their events. */
+    @GuardedBy("this")
+    private final SequencedMap<String, Long> vanished = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private long firstNanos;
+
+    @GuardedBy("this")
+    private long calmNanos;
+
+    public RecentChanges(SyncTiming timing) {
+        this.timing = timing;
+    }
+
+    /** Notes a path that exists. If it has just vanished, an editor has saved it, and the sync need not wait any longer. */
+    public synchronized void add(String path, long now) {
+        if (untaken.isEmpty()) {
+            firstNanos = now;
+            calmNanos = now + timing.briefNanos();
+        }
+        vanished.remove(path);
+        // An ignore file that is being saved may be missing, or empty, for a moment.
+        if (TreePaths.name(path).equals(ScanOptions.IGNORE_FILE)) calmNanos = now + timing.vanishedNanos();
+        untaken.add(untaken.size() < MAX_PATHS ? path : ALL);
+
+        Series former = series.get(path);
+        boolean continues = former != null
+                && now - former.lastNanos < Math.max(timing.quiet().toNanos(), restOf(former));
+        series.putLast(path, new Series(continues ? Objects.requireNonNull(former).firstNanos : now, now));
+        while (series.size() > MAX_PATHS || now - series.firstEntry().getValue().lastNanos > timing.settleNanos())
+            series.pollFirstEntry();
+    }
+
+    /** Notes that a synced path is gone. More events are likely to belong to this one.  */
+    public synchronized void addVanished(String path, long now) {
+        add(path, now);
+        if (vanished.size() == MAX_PATHS) vanished.pollFirstEntry();
+        vanished.put(path, now + timing.vanishedNanos());
+    }
+
+    /** Whether a path has vanished that {@link #take} has yet to return. */
+    public synchronized boolean hasVanished() {
+        return !vanished.isEmpty();
+    }
+
+    public synchronized boolean isEmpty() {
+        return untaken.isEmpty();
+    }
+
+    /** How long it takes until {@link #take} has something. */
+    public synchronized long nanosToNext(long now) {
+        if (untaken.isEmpty()) return Long.MAX_VALUE;
+        long restNanos = Math.max(
+                calmNanos - now, vanished.isEmpty() ? 0 : vanished.lastEntry().getValue() - now);
+        return Math.min(restNanos, firstNanos + timing.settleNanos() - now);
+    }
+
+    public synchronized List<String> take(long now) {
+        if (nanosToNext(now) > 0) return List.of();
+        List<String> paths = List.copyOf(untaken);
+        untaken.clear();
+        vanished.clear();
+        return paths;
+    }
+
+    /** How much longer a file must rest. The longer it has been changing, the longer that is. Empty if it has had no event lately. */
+    synchronized OptionalLong restLeft(String path, long now) {
+        Series known = series.get(path);
+        return known == null ? OptionalLong.empty() : OptionalLong.of(known.lastNanos + restOf(known) - now);
+    }
+
+    private long restOf(Series known) {
+        return Math.clamp(2 * (known.lastNanos - known.firstNanos), timing.briefNanos(), timing.settleNanos());
+    }
+}

@@ -1,0 +1,278 @@
+package dev.fileswarm.agent.sync.store;
+
+import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.Storage;
+import dev.fileswarm.agent.sync.table.TableState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.h2.mvstore.Cursor;
+import org.h2.mvstore.DataUtils;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.MVStoreException;
+import org.h2.mvstore.RootReference;
+import org.h2.mvstore.type.ByteArrayDataType;
+import org.h2.mvstore.type.StringDataType;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+
+/**
+ * A sync's table in one MVStore file. A failure of the disk is an {@link MVStoreException}, after which the file has to be opened again.
+ *
+ * <p>The thread that has opened it changes it. An interrupt during a read would close the file, so any other thread reads through {@link #ask}.
+ */
+@NullMarked
+public final class StoredTable implements Storage, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(StoredTable.class);
+
+    /** Each commit writes every page that it has touched. */
+    private static final int PAGE_BYTES = 4_096;
+
+    private static final int CACHE_MEBIBYTES = 16;
+    private static final int MAX_RECENT_ROWS = 20_000;
+    private static final int MIN_FILL_PERCENT = 50;
+    private static final int MAX_COMPACTED_BYTES = 256 << 10;
+    private static final String STATE = "state";
+    private static final String VERSION = "version";
+    private static final byte[] NOTHING = {};
+
+    private static final StringDataType IN_INDEX_ORDER = new StringDataType() {
+        @Override
+        public int compare(String left, String right) {
+            return TreePaths.compare(left, right);
+        }
+
+        @Override
+        public int binarySearch(String key, Object storage, int size, int guess) {
+            return Arrays.binarySearch((String[]) storage, 0, size, key, TreePaths::compare);
+        }
+    };
+
+    private final MVStore store;
+    private final MVMap<String, byte[]> rows;
+    private final MVMap<String, byte[]> keys;
+    private final MVMap<String, byte[]> values;
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("read a sync's table").factory());
+    private final Thread owner = Thread.currentThread();
+
+    /** The rows that the owner has used lately. A step reads each of its rows many times. */
+    private final Map<String, Optional<PathRow>> recent = new HashMap<>();
+
+    private TableState state;
+
+    private StoredTable(MVStore store) {
+        this.store = store;
+        this.rows = openMap("rows");
+        this.keys = openMap("keys");
+        this.values = openMap("values");
+        this.state = value(STATE, TableState.class).orElse(TableState.NEW);
+    }
+
+    private MVMap<String, byte[]> openMap(String name) {
+        return store.openMap(
+                name,
+                new MVMap.Builder<String, byte[]>().keyType(IN_INDEX_ORDER).valueType(ByteArrayDataType.INSTANCE));
+    }
+
+    public static StoredTable open(Path file) {
+        MVStore store = new MVStore.Builder()
+                .fileName(file.toString())
+                .autoCommitDisabled()
+                .autoCommitBufferSize(0)
+                .pageSplitSize(PAGE_BYTES)
+                .cacheSize(CACHE_MEBIBYTES)
+                .open();
+        try {
+            return new StoredTable(store);
+        } catch (RuntimeException e) {
+            store.closeImmediately();
+            throw e;
+        }
+    }
+
+    /** Deletes a table if this failure shows that it is damaged. Its sync then joins again without a base. */
+    public static void discardIfDamaged(Path file, RuntimeException failure) throws IOException {
+        boolean isDamage = failure instanceof JacksonException
+                || (failure instanceof MVStoreException cause
+                        && List.of(
+                                        DataUtils.ERROR_FILE_CORRUPT,
+                                        DataUtils.ERROR_CHUNK_NOT_FOUND,
+                                        DataUtils.ERROR_UNSUPPORTED_FORMAT)
+                                .contains(cause.getErrorCode()));
+        if (!isDamage) return;
+        log.warn("{} is damaged, and is made anew", file, failure);
+        Files.deleteIfExists(file);
+    }
+
+    /** Reads for a thread that may be interrupted. Empty if the table is closed, or fails. */
+    public <T> Optional<T> ask(Supplier<T> question) {
+        try {
+            return Optional.of(CompletableFuture.supplyAsync(question, reader).join());
+        } catch (CompletionException | RejectedExecutionException e) {
+            log.debug("cannot read a table: {}", e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** The signed record of the table's head, or of a version near it. */
+    public Optional<ArtifactVersion> version() {
+        return value(VERSION, ArtifactVersion.class);
+    }
+
+    public void setVersion(ArtifactVersion version) {
+        setValue(VERSION, version.withoutCopyCount());
+    }
+
+    private <T> Optional<T> value(String name, Class<T> type) {
+        return Optional.ofNullable(values.get(name))
+                .map(bytes -> StoredJson.parse(new String(bytes, StandardCharsets.UTF_8), type));
+    }
+
+    private void setValue(String name, Object value) {
+        values.put(name, StoredJson.text(value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns a snapshot of the rows. Another thread may read it, but an interrupt of that thread closes the file. */
+    public Frozen freeze() {
+        return new Frozen(store.registerVersionUsage(), rows.flushAndGetRoot());
+    }
+
+    /** See {@link #freeze}. */
+    public final class Frozen implements Iterable<PathRow>, AutoCloseable {
+        private final MVStore.TxCounter usage;
+        private final RootReference<String, byte[]> root;
+
+        private Frozen(MVStore.TxCounter usage, RootReference<String, byte[]> root) {
+            this.usage = usage;
+            this.root = root;
+        }
+
+        /** Returns an empty row for an unknown path. */
+        public PathRow get(String path) {
+            byte[] bytes = rows.get(root.root, path);
+            return bytes == null ? PathRow.empty(path) : RowCodec.decode(path, bytes);
+        }
+
+        @Override
+        public Iterator<PathRow> iterator() {
+            Cursor<String, byte[]> cursor = rows.cursor(root, null, null, /* reverse= */ false);
+            return Stream.generate(() -> cursor.hasNext() ? RowCodec.decode(cursor.next(), cursor.getValue()) : null)
+                    .takeWhile(Objects::nonNull)
+                    .iterator();
+        }
+
+        @Override
+        public void close() {
+            store.deregisterVersionUsage(usage);
+        }
+    }
+
+    public long countRows() {
+        return rows.sizeAsLong();
+    }
+
+    /** Frees some of the room that former pages take. Call it at rest. */
+    public void compact() {
+        recent.clear();
+        if (store.compact(MIN_FILL_PERCENT, MAX_COMPACTED_BYTES)) store.commit();
+    }
+
+    @Override
+    public @Nullable PathRow find(String path) {
+        if (!Thread.currentThread().equals(owner)) return read(path);
+        if (recent.size() >= MAX_RECENT_ROWS) recent.clear();
+        return recent.computeIfAbsent(path, _ -> Optional.ofNullable(read(path)))
+                .orElse(null);
+    }
+
+    private @Nullable PathRow read(String path) {
+        byte[] bytes = rows.get(path);
+        return bytes == null ? null : RowCodec.decode(path, bytes);
+    }
+
+    @Override
+    public @Nullable PathRow ceilingRow(String path) {
+        Cursor<String, byte[]> cursor = rows.cursor(path);
+        return cursor.hasNext() ? RowCodec.decode(cursor.next(), cursor.getValue()) : null;
+    }
+
+    @Override
+    public void put(PathRow row) {
+        rows.put(row.path(), RowCodec.encode(row));
+        recent.put(row.path(), Optional.of(row));
+    }
+
+    @Override
+    public void remove(String path) {
+        rows.remove(path);
+        recent.remove(path);
+    }
+
+    @Override
+    public @Nullable String ceilingKey(String key) {
+        return keys.ceilingKey(key);
+    }
+
+    @Override
+    public long countKeys(String from, String to) {
+        return rankOf(to) - rankOf(from);
+    }
+
+    private long rankOf(String key) {
+        long index = keys.getKeyIndex(key);
+        return index < 0 ? -index - 1 : index;
+    }
+
+    @Override
+    public void addKey(String key) {
+        keys.putIfAbsent(key, NOTHING);
+    }
+
+    @Override
+    public void removeKey(String key) {
+        keys.remove(key);
+    }
+
+    @Override
+    public TableState state() {
+        return state;
+    }
+
+    @Override
+    public void commit(TableState next, boolean isDurable) {
+        if (!next.equals(state)) setValue(STATE, next);
+        state = next;
+        store.commit();
+        if (isDurable) store.sync();
+    }
+
+    /** Loses what is not committed, as a crash does. */
+    @Override
+    public void close() {
+        reader.shutdown();
+        store.closeImmediately();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.fileswarm.agent.sync.store;
+
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.SyncChange;
+import dev.fileswarm.agent.service.artifact.SyncRole;
+import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.name.Reference;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A sync as the home stores it, beside its table.
+ *
+ * @param path the folder's real path
+ * @param mounts the mount points above and in the folder. A disk that is not mounted must not pass for deleted files
+ * @param adopts whether the table has yet to take its bases from the folder's working copy
+ * @param recent newest first
+ */
+@NullMarked
+public record SyncRecord(
+        int format,
+        String path,
+        ArtifactId artifact,
+        String tag,
+        SyncRole role,
+        List<String> mounts,
+        boolean adopts,
+        List<SyncChange> recent) {
+    public static final int FORMAT = 2;
+
+    private static final int MAX_RECENT = 10;
+
+    public SyncRecord {
+        Objects.requireNonNull(path);
+        Objects.requireNonNull(artifact);
+        Objects.requireNonNull(tag);
+        Objects.requireNonNull(role);
+        mounts = List.copyOf(mounts);
+        recent = List.copyOf(recent);
+    }
+
+    public Path folder() {
+        return Path.of(path);
+    }
+
+    public Reference target() {
+        return artifact.at(new Reference.Tag(tag));
+    }
+
+    public PushTarget pushTarget() {
+        return PushTarget.parse(artifact + ":" + tag);
+    }
+
+    /** The arguments of a command that names the folder and its tag. */
+    public String arguments(String command) {
+        return command + " " + ShellWord.of(path) + " " + ShellWord.of(target());
+    }
+
+    /** Whether a word of {@code withdraw} names the folder or the artifact. */
+    public boolean isNamedBy(String word) {
+        return PathNames.current().isAbsolute(word)
+                ? folder().startsWith(PathNames.current().parse(word))
+                : artifact.isNamedBy(word);
+    }
+
+    public SyncRecord as(SyncRole next) {
+        return new SyncRecord(format, path, artifact, tag, next, mounts, adopts, recent);
+    }
+
+    public SyncRecord withMount(String mount) {
+        List<String> all =
+                Stream.concat(mounts.stream(), Stream.of(mount)).distinct().toList();
+        return new SyncRecord(format, path, artifact, tag, role, all, adopts, recent);
+    }
+
+    public SyncRecord adopted() {
+        return new SyncRecord(format, path, artifact, tag, role, mounts, /* adopts= */ false, recent);
+    }
+
+    /** Ignores a change that concerns only folders. */
+    public SyncRecord noting(SyncChange change) {
+        if (change.paths().isEmpty()) return this;
+        List<SyncChange> latest = Stream.concat(Stream.of(change), recent.stream())
+                .limit(MAX_RECENT)
+                .toList();
+        return new SyncRecord(format, path, artifact, tag, role, mounts, adopts, latest);
+    }
+}

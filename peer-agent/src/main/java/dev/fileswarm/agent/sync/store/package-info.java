@@ -1,0 +1,5 @@
+/** What the home stores of a sync: its record, its table and its cache. docs/internals/sync.md has the formats. */
+@NullMarked
+package dev.fileswarm.agent.sync.store;
+
+import org.jspecify.annotations.NullMarked;
