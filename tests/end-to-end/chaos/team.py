@@ -1,9 +1,11 @@
-"""A synced folder during the faults: three machines append to its files, and a fourth takes turns by hand."""
+"""A synced folder during the faults: three machines change its files, and a fourth takes turns by hand."""
 
 import contextlib
 import itertools
 import re
+import shutil
 import subprocess
+import threading
 import time
 from collections import Counter
 from collections.abc import Iterator
@@ -15,11 +17,12 @@ from nodes import Machine
 
 REFERENCE = "anna/team"
 SHARED_FILES = ("a.txt", "b.txt", "notes/c.txt", "notes/d.txt")
+RESTING_FILES = ("keep.txt", "by-hand.txt")
 SMALL_DISK = "size=16m"
 
 
 class Team:
-    """Each write appends a line of its own, and nobody deletes one, so all of them must survive."""
+    """Each write appends a line of its own. It must survive, unless a user who had it has deleted it."""
 
     def __init__(self, cluster: Cluster, successes: Counter[str]) -> None:
         self._history = cluster.history
@@ -28,6 +31,7 @@ class Team:
         self._by_hand = cluster.by_hand
         self._small_disk = self._folder_on(self._members[-1]).parent
         self._numbers = itertools.count()
+        self._user = threading.Lock()
         self._written: set[str] = set()
         self._written_by_hand: set[str] = set()
 
@@ -39,7 +43,7 @@ class Team:
         owner, *others = self._members
         self._small_disk.mkdir()
         subprocess.run(["mount", "-t", "tmpfs", "-o", SMALL_DISK, "tmpfs", self._small_disk], check=True)
-        self._append(owner, SHARED_FILES[0], self._written)
+        self._append(owner, RESTING_FILES[0], self._written)
         writers = ",".join(machine.name for machine in (*others, self._by_hand))
         owner.must("sync", "synced/team", "--with", writers)
         for machine in others:
@@ -63,7 +67,49 @@ class Team:
         self._history.record(f"{machine.name} appends {line} to {name}")
 
     def save_synced(self, random: Random) -> None:
-        self._append(random.choice(self._members), random.choice(SHARED_FILES), self._written)
+        with self._user:
+            self._append(random.choice(self._members), random.choice(SHARED_FILES), self._written)
+
+    def rearrange(self, random: Random) -> None:
+        machine = random.choice(self._members)
+        action = random.choice((self._move, self._move, self._delete, self._make_folder, self._restore))
+        # The sync may take a path away at any moment, and the disk may be full.
+        with self._user, contextlib.suppress(OSError, IndexError):
+            root = self._folder_on(machine)
+            paths = sorted(path for path in self._visible(root) if path.name not in RESTING_FILES)
+            path = random.choice(paths)
+            self._history.record(f"{machine.name}: {action.__name__.lstrip('_')} {path.relative_to(root)}")
+            action(root, path)
+            self._successes["rearrangements"] += 1
+
+    @staticmethod
+    def _visible(root: Path) -> Iterator[Path]:
+        """Leaves out the hidden folders, in which files come and go."""
+        return (path for path in root.rglob("*") if "/." not in str(path).removeprefix(str(root)))
+
+    def _move(self, root: Path, path: Path) -> None:
+        path.rename(root / f"moved-{next(self._numbers)}")
+
+    def _delete(self, root: Path, path: Path) -> None:
+        """One rename takes exactly what this user has had."""
+        trash = path.rename(root.with_name(f"trash-{next(self._numbers)}"))
+        for file in (trash, *trash.rglob("*")):
+            if file.is_file():
+                self._written -= lines_in({file: file.read_text()})
+
+    def _make_folder(self, root: Path, path: Path) -> None:
+        aside = path.rename(root / f"aside-{next(self._numbers)}")
+        path.mkdir()
+        aside.rename(path / "inner")
+
+    def _restore(self, root: Path, skipped: Path) -> None:
+        """Replaces the folder by a backup that lacks a path. Other machines may not have the lines of that path yet."""
+        backup = root.with_name(f"backup-{next(self._numbers)}")
+        shutil.copytree(root, backup, ignore=shutil.ignore_patterns(skipped.name, ".*.part", "*.incoming"))
+        kept = lines_in({file: file.read_text() for file in self._visible(backup) if file.is_file()})
+        former = root.rename(root.with_name(f"former-{next(self._numbers)}"))
+        backup.rename(root)
+        self._written -= lines_in({file: file.read_text() for file in former.rglob("*") if file.is_file()}) - kept
 
     def fill_disk(self, random: Random) -> None:
         ballast = self._small_disk / "ballast"
