@@ -6690,6 +6690,7 @@ paths:
         | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
         | `assignment` | an Assignment: a tag that you subscribe to has moved, its phase, attempt or canaries changed, or the time of your soak is up |
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
+        | `change` | `{tag: Tag, change}`: another member has sent a small change of an artifact in `watch` to this tracker; a `rollout` event follows |
         | `archives` | `{owner, name}`: an archive of an artifact in `watch` has reported a change |
         | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
         | `resync` | `{reason}`: events were missed; reload the resources |

@@ -76,7 +76,8 @@ public final class Changes {
         });
     }
 
-    private static byte[] verified(ArtifactId artifact, ChainPosition.Parent wanted, String encoded)
+    /** Decodes a change that the tracker has sent, and fails unless it is that of the version. */
+    public static byte[] verified(ArtifactId artifact, ChainPosition.Parent wanted, String encoded)
             throws AgentException {
         try {
             byte[] change = Base64.getUrlDecoder().decode(encoded);
@@ -87,7 +88,7 @@ public final class Changes {
         throw Verifier.wrongAnswer("the change of " + artifact + ":v" + wanted.number());
     }
 
-    private static ChainPosition positionOf(ArtifactId artifact, ChainPosition.Parent version, byte[] change)
+    public static ChainPosition positionOf(ArtifactId artifact, ChainPosition.Parent version, byte[] change)
             throws AgentException {
         try {
             ChainPosition position = ChangeFormat.check(change);

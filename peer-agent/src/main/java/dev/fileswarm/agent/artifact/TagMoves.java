@@ -135,19 +135,25 @@ public final class TagMoves {
 
     public Head head(PushTarget target) throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
+        return verified(
+                target,
+                calls.explaining(
+                        reference,
+                        () -> tracker.artifacts().tag(calls.ownerOf(reference), reference.name(), target.tag())));
+    }
+
+    /** The same for a move that the tracker has sent by itself. */
+    public Head verified(PushTarget target, SignedTag move) throws AgentException, IOException {
+        Reference reference = calls.withOwner(target.reference());
+        ArtifactVersion version = ArtifactVersion.of(move.version());
         return calls.explaining(reference, () -> {
-            SignedTag move = tracker.artifacts().tag(calls.ownerOf(reference), reference.name(), target.tag());
             try {
                 resolver.accept(reference, move);
-                return new Head(
-                        ArtifactVersion.of(move.version()),
-                        move.counter(),
-                        /* isValid= */ true,
-                        /* isRestored= */ false);
+                return new Head(version, move.counter(), /* isValid= */ true, /* isRestored= */ false);
             } catch (AgentException e) {
                 boolean isRestored = e.is(ErrorCode.TAG_REPLAYED) || e.is(ErrorCode.VERSION_CHANGED);
                 if (!isRestored && !e.is(ErrorCode.NOT_A_WRITER)) throw e;
-                return new Head(ArtifactVersion.of(move.version()), move.counter(), /* isValid= */ false, isRestored);
+                return new Head(version, move.counter(), /* isValid= */ false, isRestored);
             }
         });
     }

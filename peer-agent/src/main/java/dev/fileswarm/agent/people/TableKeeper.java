@@ -147,6 +147,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
                     FeedEvent.RolloutChanged _,
+                    FeedEvent.Changed _,
                     FeedEvent.Introduced _ -> false;
         };
     }
@@ -219,6 +220,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
                     FeedEvent.RolloutChanged _,
+                    FeedEvent.Changed _,
                     FeedEvent.Introduced _ -> {}
         }
     }

@@ -58,6 +58,7 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
                     FeedEvent.OffersChanged _,
                     FeedEvent.Assigned _,
                     FeedEvent.RolloutChanged _,
+                    FeedEvent.Changed _,
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _ -> {}
         }

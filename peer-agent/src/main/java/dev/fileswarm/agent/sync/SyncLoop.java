@@ -20,6 +20,7 @@ import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.store.SyncStore;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -223,7 +224,7 @@ final class SyncLoop implements SyncSession.Host {
             open.tag.setMessage(message);
             open.disk.forgetRules();
             open.replica.lookAtAll();
-            open.replica.tagMayHaveMoved();
+            open.askForTag();
             toReread.forEach(open.replica::reread);
             return open;
         });
@@ -251,19 +252,34 @@ final class SyncLoop implements SyncSession.Host {
                 .watch(record.artifact().owner(), record.artifact().name())) {
             while (true) {
                 boolean hasEvent = moves.await(Duration.ofNanos(timing.settleNanos()));
-                if (hasEvent && isNews(moves.announced())) lookAtTag();
-                else if (!moves.isStreaming()) withSession(open -> open.replica.tagMayHaveMoved());
+                Optional<FeedEvent.Changed> change =
+                        moves.takeChange().filter(event -> event.tag().name().equals(record.tag()));
+                change.ifPresent(this::expect);
+                if (hasEvent && isNews(moves.announced(), change)) lookAtTag();
+                else if (!moves.isStreaming()) withSession(SyncSession::askForTag);
             }
         } catch (InterruptedException e) {
             // The loop has ended.
         }
     }
 
+    private void expect(FeedEvent.Changed change) {
+        isBusy = true;
+        withSession(open -> {
+            isBusy = true;
+            open.tag.expect(change);
+            open.replica.tagMayHaveMoved();
+        });
+    }
+
     /** The progress of each subscriber causes an event too. */
-    private boolean isNews(Optional<Rollout> announced) {
+    private boolean isNews(Optional<Rollout> announced, Optional<FeedEvent.Changed> change) {
         long known = version().map(ArtifactVersion::number).orElse(0L);
         return announced
-                .filter(rollout -> rollout.tag().equals(record.tag()) && rollout.version() == known)
+                .filter(rollout -> rollout.tag().equals(record.tag()))
+                .filter(rollout -> change.map(event ->
+                                rollout.version() <= event.tag().version().number())
+                        .orElse(rollout.version() == known))
                 .isEmpty();
     }
 
@@ -366,7 +382,7 @@ final class SyncLoop implements SyncSession.Host {
         if (hasTagNews || changes.nanosToNext(System.nanoTime()) <= 0) isBusy = true;
         if (hasTagNews) {
             hasTagNews = false;
-            open.replica.tagMayHaveMoved();
+            open.askForTag();
         }
         List<String> paths = changes.take(System.nanoTime());
 

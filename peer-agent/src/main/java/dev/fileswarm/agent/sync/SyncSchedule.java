@@ -307,7 +307,7 @@ final class SyncSchedule implements AutoCloseable {
         schedule(Chore.ROUTINE, timing.minuteNanos());
         if (now() - exportedNanos > 10 * timing.minuteNanos()) export();
         session.sources.refresh();
-        replica.tagMayHaveMoved();
+        session.askForTag();
         Stream.of(
                         Obstacle.Reason.NO_SOURCE,
                         Obstacle.Reason.UNFINISHED,

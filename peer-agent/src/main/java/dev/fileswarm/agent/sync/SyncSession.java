@@ -189,6 +189,11 @@ final class SyncSession implements AutoCloseable {
         return file.ask(() -> table.get(path).isTracked()).orElse(true);
     }
 
+    void askForTag() {
+        tag.askNext();
+        replica.tagMayHaveMoved();
+    }
+
     /** Examines paths that may have changed. */
     void look(List<String> paths) {
         if (!paths.isEmpty()) disk.forgetRules();

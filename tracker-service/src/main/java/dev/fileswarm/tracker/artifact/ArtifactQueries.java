@@ -294,7 +294,7 @@ class ArtifactQueries {
         return view(owner, name, version, copies.count(version.contents(), sight, Set.of()));
     }
 
-    private static VersionView view(PeerInfo owner, String name, VersionDocument version, int completeCopies) {
+    static VersionView view(PeerInfo owner, String name, VersionDocument version, int completeCopies) {
         return new VersionView(
                 owner.name().value(),
                 owner.key(),

@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.store.DecodingCache;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -113,15 +114,25 @@ class ArtifactStore implements StoreIndexes {
 
     /** Applies a change to the current state and returns the result. The change is repeated if another update came between. */
     ArtifactDocument update(ArtifactId id, UnaryOperator<ArtifactDocument> change) {
+        return update(id, change, _ -> {});
+    }
+
+    /** The same with a listener, which hears of the written state before the rollouts do. */
+    ArtifactDocument update(
+            ArtifactId id, UnaryOperator<ArtifactDocument> change, Consumer<ArtifactDocument> listener) {
         while (true) {
             ArtifactDocument read = get(id);
             ArtifactDocument changed = change.apply(read);
-            if (changed.equals(read) || replace(read, changed)) return changed;
+            if (changed.equals(read) || replace(read, changed, listener)) return changed;
         }
     }
 
     /** Stores a new state. Returns false if the artifact has changed since it was read. */
     boolean replace(ArtifactDocument read, ArtifactDocument changed) {
+        return replace(read, changed, _ -> {});
+    }
+
+    private boolean replace(ArtifactDocument read, ArtifactDocument changed, Consumer<ArtifactDocument> listener) {
         List<TagId> affected = Stream.concat(read.tags().stream(), changed.tags().stream())
                 .map(TagMove::name)
                 .distinct()
@@ -133,6 +144,7 @@ class ArtifactStore implements StoreIndexes {
                         && changed.tag(tag.name()).isPresent())
                 .forEach(tag -> events.publishEvent(new TagMoving(tag)));
         if (!compareAndSet(read, changed)) return false;
+        listener.accept(changed);
         affected.forEach(tag -> events.publishEvent(new TagChanged(tag)));
         return true;
     }

@@ -30,6 +30,9 @@ class Chains {
 
     private static final long KEPT_BYTES = 16 << 20;
 
+    /** A larger change is not pushed to the members, since each of their streams may queue many. */
+    private static final int MAX_ANNOUNCED_BYTES = 4096;
+
     private final ArtifactStore artifacts;
     private final VersionStore versions;
     private final Limits limits;
@@ -86,6 +89,20 @@ class Chains {
                     .map(later -> later.tag().parent())
                     .orElse(null);
         return number != null && number == version.number();
+    }
+
+    /** Announces a version if it is a small change, and the written artifact has its tag on it. */
+    void announce(Author author, ArtifactDocument written, Audience audience, VersionDocument version) {
+        if (version.change() == null || version.changeBytes() > MAX_ANNOUNCED_BYTES) return;
+        VersionView view = ArtifactQueries.view(author.owner(), written.name(), version, /* completeCopies= */ 0);
+        written.tag(version.tag().name())
+                .filter(move -> move.number() == version.number())
+                .ifPresent(move -> events.publishEvent(new ChangeStored(
+                        written.artifactId(),
+                        audience,
+                        author.member().name(),
+                        TagView.of(move, view),
+                        ChangeView.of(version).change())));
     }
 
     long bytesOf(String member) {

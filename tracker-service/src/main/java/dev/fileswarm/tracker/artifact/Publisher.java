@@ -55,9 +55,10 @@ class Publisher implements QuotaUsage {
 
         // The artifact is read before the version, so that a concurrent repeat is never taken for a conflict.
         ArtifactDocument artifact = withoutEarlierOwner(id, owner);
+        Audience audience = access.audienceOf(id);
         boolean created = false;
         if (versions.find(id, version.number()).isEmpty()) {
-            access.audienceOf(id).list().ifPresent(list -> requirePrivate(id, version, list));
+            audience.list().ifPresent(list -> requirePrivate(id, version, list));
             rules.requireNext(owner, artifact, version);
             chains.requireFollows(artifact, version, checked.parentTree());
             limits.require(
@@ -75,7 +76,11 @@ class Publisher implements QuotaUsage {
                 id,
                 current -> stored.member().equals(version.member())
                         ? current.withVersion(stored)
-                        : current.withUsedNumber(stored.number()));
+                        : current.withUsedNumber(stored.number()),
+                written -> {
+                    if (stored.signature().equals(version.signature()))
+                        chains.announce(author, written, audience, version);
+                });
         boolean isPublished = stored.signature().equals(version.signature()) && published.contains(stored);
         if (isPublished && version.change() != null && !chains.hasMovedTag(published, version)) {
             // No reader needs a change that has lost the race for its parent.

@@ -36,7 +36,7 @@ public record TagMove(
     }
 
     /** Whether the tag follows a chain of changes since this move. */
-    boolean isChained() {
+    public boolean isChained() {
         return parent != null;
     }
 

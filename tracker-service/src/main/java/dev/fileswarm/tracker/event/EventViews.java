@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.event;
 
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.artifact.TagView;
 import dev.fileswarm.tracker.content.OfferView;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +24,8 @@ final class EventViews {
     }
 
     record Archives(String owner, String name) {}
+
+    record Change(TagView tag, String change) {}
 
     record Reason(String reason) {}
 

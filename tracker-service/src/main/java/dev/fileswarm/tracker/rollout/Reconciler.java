@@ -94,7 +94,11 @@ class Reconciler {
             Rollout rollout = request.apply(Rollout.advanced(tag, current, all, new Uptime(grace.upSince(now), now)));
             if (!rollout.document().equals(stored)) {
                 if (!store.compareAndSet(stored, rollout.document())) continue;
-                announce(id, stored, rollout.document());
+                announce(
+                        id,
+                        stored,
+                        rollout.document(),
+                        all.isEmpty() && tag.move().isChained());
             }
             soakTimer.set(rollout);
             return Optional.of(rollout);
@@ -102,10 +106,13 @@ class Reconciler {
     }
 
     /** Only a new move, phase or attempt goes to all subscribers, so that each gets a few events however many batches there are. */
-    private void announce(TagId id, @Nullable RolloutDocument former, RolloutDocument next) {
+    private void announce(TagId id, @Nullable RolloutDocument former, RolloutDocument next, boolean isOnlySynced) {
         if (former == null || former.counter() != next.counter() || former.phase() != next.phase()) {
             metrics.entered(next.phase());
-            events.publishEvent(new RolloutEvent.Assigned(id, List.of()));
+            // An assignment is sent at once. The members of a sync have the change already, and need the processors for
+            // it.
+            events.publishEvent(
+                    isOnlySynced ? new RolloutEvent.Progressed(id) : new RolloutEvent.Assigned(id, List.of()));
         } else if (former.attempt() != next.attempt()) {
             events.publishEvent(new RolloutEvent.Assigned(id, List.of()));
         } else {

@@ -1,18 +1,17 @@
 package dev.fileswarm.agent.platform.usage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The files that processes have mapped for writing, according to Linux's {@code /proc}. */
 final class MappedFiles {
@@ -20,7 +19,8 @@ final class MappedFiles {
 
     /** A line of {@code /proc/PID/maps} for a shared, writable mapping. */
     private static final Pattern LINE = Pattern.compile(
-            "\\S+ .w.s \\S+ (?<major>\\p{XDigit}+):(?<minor>\\p{XDigit}+) (?<inode>\\d+) +(?<path>/.*)");
+            "\\S+ .w.s \\S+ (?<major>\\p{XDigit}+):(?<minor>\\p{XDigit}+) (?<inode>\\d+) +(?<path>/.*)",
+            Pattern.UNIX_LINES);
 
     private record Mapping(long device, String name) {}
 
@@ -42,13 +42,17 @@ final class MappedFiles {
         return byInode.containsKey(inode);
     }
 
+    /** Few lines are of such a mapping, so only those are parsed. */
     private void addProcess(Path process) {
-        try (Stream<String> lines = Files.lines(process.resolve("maps"), StandardCharsets.ISO_8859_1)) {
-            lines.filter(line -> line.contains("s "))
-                    .map(LINE::matcher)
-                    .filter(Matcher::matches)
-                    .forEach(this::add);
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            String maps = Files.readString(process.resolve("maps"), StandardCharsets.ISO_8859_1);
+            for (String permissions : List.of("w-s ", "wxs ")) {
+                for (int at = maps.indexOf(permissions); at >= 0; at = maps.indexOf(permissions, at + 1)) {
+                    Matcher line = LINE.matcher(maps).region(maps.lastIndexOf('\n', at) + 1, maps.length());
+                    if (line.lookingAt()) add(line);
+                }
+            }
+        } catch (IOException e) {
             // The process has ended, or belongs to another account.
         }
     }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sync.remote;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.ChangeDraft;
+import dev.fileswarm.agent.artifact.Changes;
 import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.artifact.TagMoves;
 import dev.fileswarm.agent.artifact.VersionDraft;
@@ -23,6 +24,7 @@ import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.agent.sync.table.Revision;
 import dev.fileswarm.agent.sync.table.TableState;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.Change;
@@ -92,6 +94,8 @@ public final class ChainTag implements Tag {
     /** That of the newest version, if that is a change. */
     private @Nullable ChainPosition position;
 
+    private FeedEvent.@Nullable Changed announced;
+    private boolean mustAsk = true;
     private @Nullable Right right;
     private boolean isRefused;
     private String message = "";
@@ -166,9 +170,39 @@ public final class ChainTag implements Tag {
         return right;
     }
 
+    /** Lets the next read take a change that the tracker has sent, instead of asking for it. */
+    public void expect(FeedEvent.Changed change) {
+        announced = change;
+    }
+
+    /** Makes the next read ask the tracker in any case. */
+    public void askNext() {
+        mustAsk = true;
+    }
+
+    /** Returns whether the announced change has followed the table's head. */
+    private boolean readAnnounced(PathTable table, Reader reader)
+            throws AgentException, IOException, InterruptedException {
+        FeedEvent.Changed event = announced;
+        announced = null;
+        if (event == null || mustAsk) return false;
+        ChainPosition.Parent id = idOf(ArtifactVersion.of(event.tag().version()));
+        byte[] bytes = Changes.verified(artifact, id, event.change());
+        if (!isAt(table, Changes.positionOf(artifact, id, bytes).parent())) return false;
+        TagMoves.Head tag = artifacts.moves().verified(target, event.tag());
+        if (!tag.isValid()) return false;
+        Change change = ChangeFormat.decode(bytes);
+        newest = tag.version();
+        position = change.position();
+        feed(newest, versionOf(id, newest, change.restores() != 0, change.edits()), table, reader);
+        checkpoints.follow(tag.version(), change.position().checkpoint());
+        return true;
+    }
+
     @Override
     public void read(PathTable table, Reader reader) throws AgentException, IOException, InterruptedException {
         isRefused = false;
+        if (readAnnounced(table, reader)) return;
         TagMoves.Head tag = artifacts.moves().head(target);
         // A tracker that was restored shows an earlier move, which is merged. A stranger's version never is.
         if (!tag.isValid() && !tag.isRestored())
@@ -186,6 +220,7 @@ public final class ChainTag implements Tag {
             readBody(idOf(version), version, table, reader, tag.isValid());
         }
         checkpoints.follow(version, checkpointOfNewest());
+        mustAsk = false;
     }
 
     private ChainPosition.Checkpoint checkpointOfNewest() {

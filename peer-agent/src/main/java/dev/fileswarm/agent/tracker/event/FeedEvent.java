@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker.event;
 
 import dev.fileswarm.agent.tracker.artifact.Assignment;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.agent.tracker.offer.Offer;
@@ -59,6 +60,14 @@ public sealed interface FeedEvent {
         public RolloutChanged {
             Required.field("owner", owner);
             Required.field("name", name);
+        }
+    }
+
+    /** Another machine has moved a tag of a watched artifact by a change. Neither is verified. */
+    record Changed(SignedTag tag, String change) implements FeedEvent {
+        public Changed {
+            Required.field("tag", tag);
+            Required.field("change", change);
         }
     }
 

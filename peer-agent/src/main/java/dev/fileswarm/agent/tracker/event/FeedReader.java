@@ -22,6 +22,7 @@ public final class FeedReader extends EventSourceListener {
     private static final JavaType INTRODUCED = Json.type(FeedEvent.Introduced.class);
     private static final JavaType ROLLOUT = Json.type(Rollout.class);
     private static final JavaType ARCHIVES = Json.type(FeedEvent.RolloutChanged.class);
+    private static final JavaType CHANGE = Json.type(FeedEvent.Changed.class);
     private static final JavaType ASSIGNMENT = Json.type(Assignment.class);
     private static final JavaType READERS = Json.type(FeedEvent.ReadersChanged.class);
     private static final JavaType READY = Json.type(Ready.class);
@@ -104,6 +105,7 @@ public final class FeedReader extends EventSourceListener {
                         Rollout rollout = parse(data, ROLLOUT);
                         yield new FeedEvent.RolloutChanged(rollout.owner(), rollout.name(), rollout);
                     }
+                    case "change" -> FeedReader.<FeedEvent.Changed>parse(data, CHANGE);
                     case "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ARCHIVES);
                     case "readers" -> FeedReader.<FeedEvent.ReadersChanged>parse(data, READERS);
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);

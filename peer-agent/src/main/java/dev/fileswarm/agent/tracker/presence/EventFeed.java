@@ -195,6 +195,7 @@ public final class EventFeed implements PresenceListener, AutoCloseable {
             watches.changed(rollout);
             checkWatched();
         }
+        if (event instanceof FeedEvent.Changed change) watches.changed(change);
         for (FeedListener listener : listeners) Supervisor.runOnce(() -> listener.on(event));
     }
 

@@ -37,6 +37,7 @@ public final class RolloutWatches {
         private final ChangeSignal changes = new ChangeSignal();
         private volatile boolean isStreaming;
         private volatile @Nullable Rollout announced;
+        private volatile FeedEvent.@Nullable Changed change;
         private int watches;
         private long releasedNanos;
     }
@@ -88,6 +89,14 @@ public final class RolloutWatches {
         entry.changes.signal();
     }
 
+    synchronized void changed(FeedEvent.Changed event) {
+        Entry entry = entries.get(new ArtifactId(
+                event.tag().version().owner(), event.tag().version().name()));
+        if (entry == null) return;
+        entry.change = event;
+        entry.changes.signal();
+    }
+
     synchronized void streamEnded() {
         entries.values().forEach(entry -> entry.isStreaming = false);
     }
@@ -102,10 +111,12 @@ public final class RolloutWatches {
     public final class Handle implements AutoCloseable {
         private final Entry entry;
         private long seen;
+        private FeedEvent.@Nullable Changed taken;
 
         private Handle(Entry entry) {
             this.entry = entry;
             this.seen = entry.changes.count();
+            this.taken = entry.change;
         }
 
         /** Whether the current stream has sent an event for the artifact, as a tracker does when a stream opens. */
@@ -123,6 +134,13 @@ public final class RolloutWatches {
         /** The rollout in the last event, of any tag. It may be outdated. */
         public Optional<Rollout> announced() {
             return Optional.ofNullable(entry.announced);
+        }
+
+        /** The last change that the tracker has sent, of any tag, unless an earlier call has returned it. */
+        public Optional<FeedEvent.Changed> takeChange() {
+            FeedEvent.Changed former = taken;
+            taken = entry.change;
+            return Optional.ofNullable(taken).filter(change -> !change.equals(former));
         }
 
         @Override
