@@ -147,6 +147,7 @@ public record ArtifactHandover(
                 writer.name(),
                 writer.key(),
                 Math.min(lastNumber, Objects.requireNonNullElse(writer.lastNumber(), lastNumber)),
-                Math.min(lastCounter, Objects.requireNonNullElse(writer.lastCounter(), lastCounter)));
+                Math.min(lastCounter, Objects.requireNonNullElse(writer.lastCounter(), lastCounter)),
+                writer.firstNumber());
     }
 }

@@ -115,6 +115,12 @@ final class OwnerKeys {
         if (!chain.key().equals(trusted.get())) knownPeers.accept(trackerId, owner, chain.key());
     }
 
+    /** Pins another machine's key in place of any other, unless the settings name its fingerprint. */
+    synchronized void accept(PeerName owner, PeerKey key) throws AgentException, IOException {
+        if (fingerprintOf(owner) != null || owner.equals(self)) throw keyChanged(owner);
+        knownPeers.accept(trackerId, owner, key);
+    }
+
     private boolean isPinned(PeerName owner, PeerKey key) throws IOException {
         return pinned(owner).equals(Optional.of(key));
     }

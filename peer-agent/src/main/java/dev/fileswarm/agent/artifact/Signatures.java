@@ -133,7 +133,11 @@ final class Signatures {
     byte[] payload(SignedWriters list) {
         List<Payloads.Writer> writers = list.writers().stream()
                 .map(one -> new Payloads.Writer(
-                        one.name().value(), one.key().toString(), one.lastNumber(), one.lastCounter()))
+                        one.name().value(),
+                        one.key().toString(),
+                        one.lastNumber(),
+                        one.lastCounter(),
+                        one.firstNumber()))
                 .toList();
         return payloads.ofWriters(list.owner(), list.name().value(), list.counter(), writers);
     }

@@ -161,6 +161,11 @@ public final class VersionLookup {
         }
     }
 
+    /** Pins a key whose fingerprint the user has compared. */
+    public void acceptOwner(PeerName owner, PeerKey key) throws AgentException, IOException {
+        keys.accept(owner, key);
+    }
+
     /** All keys that the owner of a verified version has had, oldest first. Asks the tracker once for each present key. */
     public List<PeerKey> ownerKeys(SignedVersion version) throws AgentException, IOException {
         return calls.explaining(

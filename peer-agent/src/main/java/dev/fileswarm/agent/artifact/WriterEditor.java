@@ -46,17 +46,28 @@ final class WriterEditor {
         this.clock = clock;
     }
 
-    /** Lists a peer with this key. Any other key of that name is removed. */
-    synchronized WriterChange add(ArtifactName name, PeerName peer, PeerKey key) throws AgentException, IOException {
+    /**
+     * Lists a peer with this key. Any other key of that name is removed.
+     *
+     * @param sharesHistory whether it may fetch the former files of versions from before it was added
+     */
+    synchronized WriterChange add(ArtifactName name, PeerName peer, PeerKey key, boolean sharesHistory)
+            throws AgentException, IOException {
         WriterLists.Verified current = lists.current(self, name);
-        ArtifactWriter added = new ArtifactWriter(peer.value(), key.toString(), null, null);
-        List<ArtifactWriter> writers = new ArrayList<>(without(peer, current, name));
+        ArtifactClient.Sequence last = tracker.sequence(self, name);
+        ArtifactWriter listed = current.named(peer.value()).stream()
+                .filter(writer -> !writer.removed() && writer.key().equals(key.toString()))
+                .findFirst()
+                .orElse(null);
+        Long firstNumber = last.lastNumber() == 0 ? null : Long.valueOf(last.lastNumber());
+        if (listed != null) firstNumber = listed.firstNumber();
+        ArtifactWriter added =
+                new ArtifactWriter(peer.value(), key.toString(), null, null, sharesHistory ? null : firstNumber);
+        List<ArtifactWriter> writers = new ArrayList<>(without(peer, current, last));
         writers.removeIf(writer -> isNamed(writer, peer) && writer.key().equals(added.key()));
         writers.add(added);
         store(name, current, writers);
-        boolean wasListed = current.named(peer.value()).stream()
-                .anyMatch(writer -> !writer.removed() && writer.key().equals(added.key()));
-        return new WriterChange(added, !wasListed);
+        return new WriterChange(added, listed == null);
     }
 
     synchronized WriterChange remove(ArtifactName name, PeerName peer) throws AgentException, IOException {
@@ -66,7 +77,7 @@ final class WriterEditor {
                     peer + " is not a writer of " + self + "/" + name,
                     Advice.of("list the writers: ").command("writers " + ShellWord.of(name)));
         }
-        List<ArtifactWriter> writers = without(peer, current, name);
+        List<ArtifactWriter> writers = without(peer, current, tracker.sequence(self, name));
         store(name, current, writers);
         ArtifactWriter removed = writers.stream()
                 .filter(writer -> isNamed(writer, peer))
@@ -82,12 +93,16 @@ final class WriterEditor {
     }
 
     /** The list with the peer limited to what the artifact has now, so that its earlier versions stay valid. */
-    private List<ArtifactWriter> without(PeerName peer, WriterLists.Verified list, ArtifactName name)
-            throws TrackerException {
-        ArtifactClient.Sequence last = tracker.sequence(self, name);
+    private static List<ArtifactWriter> without(
+            PeerName peer, WriterLists.Verified list, ArtifactClient.Sequence last) {
         return list.writers().stream()
                 .map(writer -> isNamed(writer, peer) && !writer.removed()
-                        ? new ArtifactWriter(writer.name(), writer.key(), last.lastNumber(), last.lastCounter())
+                        ? new ArtifactWriter(
+                                writer.name(),
+                                writer.key(),
+                                last.lastNumber(),
+                                last.lastCounter(),
+                                writer.firstNumber())
                         : writer)
                 .toList();
     }
@@ -101,7 +116,8 @@ final class WriterEditor {
                         new PeerName(writer.name()),
                         PeerKey.parse(writer.key()),
                         writer.lastNumber(),
-                        writer.lastCounter()))
+                        writer.lastCounter(),
+                        writer.firstNumber()))
                 .toList();
         SignedWriters list = signatures.sign(new SignedWriters(self, signer.key(), name, counter, entries, ""), signer);
         tracker.setWriters(list);

@@ -99,7 +99,11 @@ final class WriterLists {
         if (read(path).counter() >= list.counter()) return;
         List<ArtifactWriter> writers = list.writers().stream()
                 .map(writer -> new ArtifactWriter(
-                        writer.name().value(), writer.key().toString(), writer.lastNumber(), writer.lastCounter()))
+                        writer.name().value(),
+                        writer.key().toString(),
+                        writer.lastNumber(),
+                        writer.lastCounter(),
+                        writer.firstNumber()))
                 .toList();
         catalogue.value(path, StoredJson.text(new Verified(list.counter(), writers)));
     }

@@ -48,22 +48,29 @@ public final class Writers {
 
     /** Lets a peer push to one of this peer's artifacts with the key that it has registered, which is pinned. */
     public WriterChange add(Reference artifact, PeerName peer) throws AgentException, IOException {
-        return add(artifact, peer, () -> lookup.pinOwner(peer));
+        return add(artifact, peer, /* sharesHistory= */ false);
+    }
+
+    /** The same, and may let it fetch the former files of a sync from before it was added. */
+    public WriterChange add(Reference artifact, PeerName peer, boolean sharesHistory)
+            throws AgentException, IOException {
+        return add(artifact, peer, () -> lookup.pinOwner(peer), sharesHistory);
     }
 
     /** Lists a writer key under a name, which need not be a member's. It replaces any other key of that name. */
     public WriterChange addKey(Reference artifact, PeerName name, PeerKey key) throws AgentException, IOException {
-        return add(artifact, name, () -> key);
+        return add(artifact, name, () -> key, /* sharesHistory= */ false);
     }
 
-    private WriterChange add(Reference artifact, PeerName name, ArtifactCalls.Operation<PeerKey> key)
+    private WriterChange add(
+            Reference artifact, PeerName name, ArtifactCalls.Operation<PeerKey> key, boolean sharesHistory)
             throws AgentException, IOException {
         Reference own = calls.own(artifact, "change the writers of");
         if (name.equals(self)) {
             throw ErrorCode.YOURSELF.exception(
                     "you own " + own + ", and so can always push to it", "name another machine");
         }
-        return change(own, () -> editor.add(own.name(), name, key.run()));
+        return change(own, () -> editor.add(own.name(), name, key.run(), sharesHistory));
     }
 
     /** Gives this agent the rights of a writer key until it signs out. */

@@ -142,7 +142,7 @@ public final class Standing implements PresenceListener {
     private void connected() {
         isOnline = true;
         refusal = null;
-        state = "connected";
+        state = AgentStatus.CONNECTED;
         firstAnswer.countDown();
     }
 

@@ -66,6 +66,8 @@ public interface AgentService {
     /** Artifacts: folders and files with versions. */
     TreesService trees();
 
+    SyncsService syncs();
+
     /** The files that pushes and updates have superseded. */
     HistoryService history();
 

@@ -25,6 +25,8 @@ public record AgentStatus(
         String home,
         @JsonInclude(JsonInclude.Include.NON_NULL) Boolean duplicateIdentity,
         String version) {
+    public static final String CONNECTED = "connected";
+
     /** The {@code trackerState} until the tracker has answered for the first time, or could not be reached. */
     public static final String SIGNING_IN = "signing in";
 }

@@ -10,15 +10,21 @@ import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
+import dev.fileswarm.agent.service.history.RestorePreview;
 import dev.fileswarm.agent.service.history.Revival;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Brings back what this machine's working copies have held. Only {@link #revive} asks the tracker, and none asks a peer. Thread-safe. */
+/**
+ * Brings back what this machine's working copies have held, and what the online members of a sync have kept. Only {@link #revive} needs the
+ * tracker. Thread-safe.
+ */
 @NullMarked
 public interface HistoryService {
     HistoryUsage usage() throws AgentException, IOException;
@@ -35,6 +41,13 @@ public interface HistoryService {
     /** Returns the states of a file or folder, newest first. Fails if history has none. */
     List<PathRevision> revisions(Reference artifact, String path) throws AgentException, IOException;
 
+    /** Finds the state that a path had at a time, among the versions of history and of the tracker. The root is the empty path. */
+    PastState findAt(Reference artifact, String path, Instant time) throws AgentException, IOException;
+
+    /** What {@link #restore} would do with a version if it were forced. Changes nothing. */
+    RestorePreview preview(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
     /** Finds a kept file by the start of its content id. */
     PathRevision findFile(String idPrefix) throws AgentException, IOException;
 
@@ -48,8 +61,12 @@ public interface HistoryService {
     /** Returns the files that are missing from a working copy of a whole artifact, by path. */
     List<DeletedFile> deletedFiles(FolderStatus folder) throws AgentException, IOException;
 
-    /** Writes the last states of some of those into it. A folder stands for the deleted files and empty folders in it. */
-    FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
+    /**
+     * Writes the last states of some of those into it. A folder stands for the deleted files and empty folders in it.
+     *
+     * @param takesRest whether to go on if some files that were deleted along with them cannot be had
+     */
+    FetchReport restoreDeleted(FolderStatus folder, List<String> paths, boolean takesRest, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
     /** Settles the conflict of a copy in a working copy. History keeps the side that goes. */

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.store.SyncStore;
 import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.tracker.SyncClient;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
@@ -66,6 +67,7 @@ final class SyncLoop implements SyncSession.Host {
     private final ChangeEvents events = new ChangeEvents(this::touched, () -> withSchedule(SyncSchedule::auditSoon));
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final ProblemNotices notices;
+    private final Teammates teammates;
     private final Thread thread;
     private final Object interruptLock = new Object();
 
@@ -85,6 +87,9 @@ final class SyncLoop implements SyncSession.Host {
 
     private SyncRecord stored;
     private @Nullable AgentException problem;
+    /** The fingerprint of the owner's key, while the problem is that this has changed. */
+    private @Nullable String newOwnerKey;
+
     private int failures;
     private long retryNanos;
 
@@ -97,6 +102,7 @@ final class SyncLoop implements SyncSession.Host {
         this.changes = new RecentChanges(timing);
         this.notices = new ProblemNotices(
                 parts.notices(), "watch " + record.target(), timing.settleNanos(), timing.minuteNanos());
+        this.teammates = new Teammates(parts, record.target(), timing);
         this.report = SyncReport.atStart(record);
         this.thread = Thread.ofPlatform().daemon().name("sync " + record.path()).unstarted(this::runAndClose);
     }
@@ -175,6 +181,27 @@ final class SyncLoop implements SyncSession.Host {
         return open == null ? 0 : open.fetches.missingBytes();
     }
 
+    SyncClient.Report ownReport() {
+        return teammates.current();
+    }
+
+    void retryNow() {
+        post(() -> retryNanos = System.nanoTime());
+    }
+
+    void checkRole() {
+        withSchedule(SyncSchedule::routineSoon);
+    }
+
+    /** Asks at once who has this machine's changes, and who keeps the files that it is to give up. */
+    SyncReport checkTeam() throws AgentException, IOException, InterruptedException {
+        call(open -> {
+            Objects.requireNonNull(schedule).checkTeamNow();
+            return open;
+        });
+        return await(last -> !last.isPublishing());
+    }
+
     void retractWarning() {
         notices.retract();
     }
@@ -182,7 +209,7 @@ final class SyncLoop implements SyncSession.Host {
     /** A folder is never "up to date" while the loop has something unseen. */
     SyncReport report() {
         boolean isPending = !changes.isEmpty() || hasTagNews || isBusy;
-        return isPending ? report.pending() : report;
+        return isPending && !record.isPaused() ? report.pending() : report;
     }
 
     /** Waits until a report meets a condition. */
@@ -212,6 +239,18 @@ final class SyncLoop implements SyncSession.Host {
             } catch (ExecutionException e) {
                 throw SyncReport.explain(record, e.getCause());
             }
+        }
+    }
+
+    @Override
+    public void export() {
+        if (version().isEmpty()) return;
+        try {
+            call(open -> open.chronicle.export(open.table.state().head())).get();
+        } catch (AgentException | IOException | ExecutionException e) {
+            log.info("the record of {} is not up to date: {}", record.path(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -284,7 +323,7 @@ final class SyncLoop implements SyncSession.Host {
     }
 
     private void touched(Path location) {
-        SyncSession open = session;
+        SyncSession open = record.isPaused() ? null : session;
         String path = location.equals(record.folder())
                 ? RecentChanges.ALL
                 : PathNames.current().treePath(record.folder(), location);
@@ -339,6 +378,10 @@ final class SyncLoop implements SyncSession.Host {
     private void turn() throws AgentException, IOException, InterruptedException {
         requireFolder();
         if (session == null) openSession();
+        if (record.isPaused()) {
+            problem = null;
+            return;
+        }
         hearNews(Objects.requireNonNull(session));
         Objects.requireNonNull(schedule).runChores();
         if (Objects.requireNonNull(schedule).isStepDue()) {
@@ -366,7 +409,7 @@ final class SyncLoop implements SyncSession.Host {
     private void openSession() throws AgentException, IOException, InterruptedException {
         SyncSession open = new SyncSession(parts, this, store.folderOf(record), timing, changes);
         session = open;
-        schedule = new SyncSchedule(parts, this, open, timing, events, changes);
+        schedule = new SyncSchedule(parts, this, open, timing, events, changes, teammates);
         saveRecord();
     }
 
@@ -394,11 +437,16 @@ final class SyncLoop implements SyncSession.Host {
 
     private long nanosToNext() {
         if (schedule == null || problem != null) return retryNanos - System.nanoTime();
-        return Math.min(schedule.nanosToNext(), changes.nanosToNext(System.nanoTime()));
+        if (record.isPaused()) return teammates.nanosToNext();
+        return Math.min(
+                Math.min(schedule.nanosToNext(), teammates.nanosToNext()), changes.nanosToNext(System.nanoTime()));
     }
 
     private void failed(Exception cause) {
         problem = SyncReport.explain(record, cause);
+        newOwnerKey = problem.is(ErrorCode.KEY_CHANGED)
+                ? parts.fingerprintOf(record.artifact().owner())
+                : null;
         // Each edit during an outage may become a conflict, so its end should be noticed soon.
         retryNanos = System.nanoTime()
                 + timing.backoffNanos(failures++ / (problem.is(ErrorCode.TRACKER_UNREACHABLE) ? TRIES_PER_PAUSE : 1));
@@ -426,18 +474,20 @@ final class SyncLoop implements SyncSession.Host {
         synchronized (this) {
             notifyAll();
         }
+        teammates.update(report, session);
     }
 
     private SyncReport currentReport() {
         SyncSession open = session;
         SyncReport.Basis basis = open == null
-                ? new SyncReport.Basis(record, report.status().version(), List.of(), events.failure())
+                ? new SyncReport.Basis(record, report.status().version(), List.of(), events.failure(), null)
                 : SyncReport.Basis.of(record, open.table, events.failure());
+        if (record.isPaused()) return SyncReport.ofPause(basis);
         if (open == null || schedule == null || problem != null)
-            return SyncReport.ofProblem(basis, Objects.requireNonNull(problem));
+            return SyncReport.ofProblem(basis, Objects.requireNonNull(problem), newOwnerKey);
         AgentException refusal = schedule.refusal();
         return refusal == null
-                ? SyncReport.of(basis, open, schedule.isAlone())
-                : SyncReport.ofProblem(basis, SyncReport.explain(record, refusal));
+                ? SyncReport.of(basis, open, schedule.isAlone(), schedule.mayWrite())
+                : SyncReport.ofProblem(basis, SyncReport.explain(record, refusal), null);
     }
 }

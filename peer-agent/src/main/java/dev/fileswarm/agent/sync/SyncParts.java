@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.download.transfer.Transfers;
@@ -10,13 +11,21 @@ import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.push.TreePublisher;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
+import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What every sync of an agent uses. */
 @NullMarked
@@ -46,6 +55,24 @@ public record SyncParts(
 
     Library library() {
         return transfers.library();
+    }
+
+    /** The current writers, by the owner's signed list. */
+    List<ArtifactWriter> writersOf(ArtifactId artifact) throws AgentException, IOException {
+        return artifacts().writers().list(artifact.latest()).stream()
+                .filter(writer -> !writer.removed())
+                .toList();
+    }
+
+    /** The fingerprint of the key that the tracker has for a machine; null if it does not tell. */
+    @Nullable
+    String fingerprintOf(PeerName machine) {
+        try {
+            PeerKey key = tracker.peer(machine).key();
+            return key == null ? null : Fingerprint.of(key);
+        } catch (TrackerException e) {
+            return null;
+        }
     }
 
     LocalFolder folderOf(SyncRecord sync) {

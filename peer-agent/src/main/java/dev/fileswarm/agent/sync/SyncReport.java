@@ -38,19 +38,35 @@ record SyncReport(
     private static final Logger log = LoggerFactory.getLogger(SyncReport.class);
     private static final int MAX_NAMED_ARRIVALS = 3;
 
-    /** The parts of a status that do not depend on its state. See {@link WatchStatus} for their meanings. */
+    /** The parts of a status that do not depend on its state. See {@link WatchStatus} for their meanings. The table may be closed. */
     record Basis(
             SyncRecord sync,
             long version,
             List<String> conflicts,
-            @Nullable String polling) {
+            @Nullable String polling,
+            @Nullable TableState table) {
         static Basis of(SyncRecord sync, PathTable table, @Nullable String polling) {
             TableState.Head head = table.state().head();
             List<String> conflicts = table.list(PathTable.Index.CONFLICTS)
                     .limit(PathList.MAX_NOTED)
                     .map(PathRow::path)
                     .toList();
-            return new Basis(sync, head == null ? 0 : head.id().number(), conflicts, polling);
+            return new Basis(sync, head == null ? 0 : head.id().number(), conflicts, polling, table.state());
+        }
+
+        /** For a sync that does not look at its paths at the moment. */
+        private WatchStatus.Unshared unshared(@Nullable String newOwnerKey) {
+            return new WatchStatus.Unshared(
+                    table != null && table.hasUnsent() ? WatchStatus.Delivery.ALONE : WatchStatus.Delivery.DONE,
+                    List.of(),
+                    List.of(),
+                    0,
+                    0,
+                    table == null ? 0 : table.published(),
+                    table == null ? sync.selection() : table.selection(),
+                    table != null && table.isNarrowing(),
+                    /* mayWrite= */ false,
+                    newOwnerKey);
         }
 
         private WatchStatus status(
@@ -78,26 +94,28 @@ record SyncReport(
     }
 
     static SyncReport atStart(SyncRecord sync) {
-        WatchStatus status = new Basis(sync, 0, List.of(), null)
-                .status(
-                        WatchStatus.State.PENDING,
-                        null,
-                        Advice.NONE,
-                        /* isBehind= */ false,
-                        WatchStatus.Unshared.NOTHING);
+        Basis basis = new Basis(sync, 0, List.of(), null, null);
+        WatchStatus.State state = sync.isPaused() ? WatchStatus.State.PAUSED : WatchStatus.State.PENDING;
+        WatchStatus status = basis.status(state, null, Advice.NONE, /* isBehind= */ false, basis.unshared(null));
         return new SyncReport(status, /* isPublishing= */ true, Set.of(), null, 0);
     }
 
-    /** @param isAlone whether no other member is online */
-    static SyncReport of(Basis basis, SyncSession session, boolean isAlone) {
+    static SyncReport ofPause(Basis basis) {
+        WatchStatus status =
+                basis.status(WatchStatus.State.PAUSED, null, Advice.NONE, /* isBehind= */ false, basis.unshared(null));
+        return new SyncReport(status, /* isPublishing= */ false, Set.of(), null, 0);
+    }
+
+    /** @param isAlone whether no other member is online that takes this machine's changes */
+    static SyncReport of(Basis basis, SyncSession session, boolean isAlone, boolean mayWrite) {
         PathTable table = session.table;
-        WaitingPaths waiting = new WaitingPaths(basis.sync, table);
+        WaitingPaths waiting = new WaitingPaths(basis.sync, table, mayWrite);
         long wanted = table.count(Obstacle.Reason.FETCHING);
         boolean isPublishing =
                 session.replica.hasWork() || !session.replica.hasCaughtUp() || table.count(Obstacle.Reason.UNREAD) > 0;
         WatchStatus.State state = isPublishing || wanted > 0 ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT;
         if (waiting.problem() != null) state = waiting.needsUser() ? WatchStatus.State.HELD : WatchStatus.State.WAITING;
-        boolean isBehind = !table.hasAll()
+        boolean isBehind = !table.hasSelected()
                 || !Collections.disjoint(
                         waiting.reasons(), List.of(Obstacle.Reason.HELD_INCOMING_DELETION, Obstacle.Reason.OPEN));
         WatchStatus.Unshared unshared = new WatchStatus.Unshared(
@@ -108,7 +126,12 @@ record SyncReport(
                         .toList(),
                 waiting.causes(),
                 table.count(Obstacle.Reason.HELD_DELETION),
-                table.count(Obstacle.Reason.HELD_INCOMING_DELETION));
+                table.count(Obstacle.Reason.HELD_INCOMING_DELETION),
+                table.state().published(),
+                table.state().selection(),
+                table.state().isNarrowing(),
+                mayWrite,
+                null);
         return new SyncReport(
                 basis.status(state, waiting.problem(), waiting.advice(), isBehind, unshared),
                 isPublishing,
@@ -123,14 +146,14 @@ record SyncReport(
         return isAlone ? WatchStatus.Delivery.ALONE : WatchStatus.Delivery.SENDING;
     }
 
-    static SyncReport ofProblem(Basis basis, AgentException cause) {
+    static SyncReport ofProblem(Basis basis, AgentException cause, @Nullable String newOwnerKey) {
         boolean isOffline = cause.is(ErrorCode.TRACKER_UNREACHABLE);
         WatchStatus status = basis.status(
                 isOffline || cause.is(ErrorCode.NO_SOURCE) ? WatchStatus.State.WAITING : WatchStatus.State.HELD,
                 cause.getMessage(),
                 isOffline ? Advice.of("edits wait, and it is tried again") : cause.advice(),
                 /* isBehind= */ false,
-                WatchStatus.Unshared.NOTHING);
+                basis.unshared(newOwnerKey));
         return new SyncReport(status, /* isPublishing= */ false, Set.of(), cause, 0);
     }
 
@@ -171,6 +194,10 @@ record SyncReport(
     /** Whether the sync has done all that it can do at once. */
     boolean isIdle() {
         return !isPublishing && wantedFiles == 0;
+    }
+
+    boolean isOffline() {
+        return problem != null && problem.is(ErrorCode.TRACKER_UNREACHABLE);
     }
 
     boolean lacksSource() {

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.base.time.WorkBudget;
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -19,6 +18,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +49,9 @@ final class SyncSchedule implements AutoCloseable {
         ANNOUNCE,
         /** Asks whether another member has this machine's changes. */
         DELIVERY,
+        /** Removes the files outside the selection that another member keeps. */
+        NARROW,
+
         /** Does what can wait until the folder rests. */
         REST,
         /** Compares every path with the table, since events can be lost. */
@@ -65,6 +68,7 @@ final class SyncSchedule implements AutoCloseable {
     private final SyncTiming timing;
     private final ChangeEvents events;
     private final RecentChanges changes;
+    private final Teammates teammates;
     private final WorkBudget.Job audits;
     private final WorkBudget.Job retries;
     private final Map<Chore, Long> dueNanos = new EnumMap<>(Chore.class);
@@ -86,6 +90,7 @@ final class SyncSchedule implements AutoCloseable {
     private long retriedAllUntilNanos;
     private int deliveryChecks;
     private boolean isAlone;
+    private boolean mayWrite;
     private long exportedNanos;
     private boolean isAuditing;
     private boolean isClosed;
@@ -96,7 +101,9 @@ final class SyncSchedule implements AutoCloseable {
             SyncSession session,
             SyncTiming timing,
             ChangeEvents events,
-            RecentChanges changes) {
+            RecentChanges changes,
+            Teammates teammates) {
+        this.teammates = teammates;
         this.changes = changes;
         this.parts = parts;
         this.host = host;
@@ -110,6 +117,7 @@ final class SyncSchedule implements AutoCloseable {
         this.quietNanos = timing.quiet().toNanos();
         schedule(Chore.RETRY, timing.settleNanos());
         schedule(Chore.DELIVERY, quietNanos / 2);
+        schedule(Chore.NARROW, timing.settleNanos());
         schedule(Chore.AUDIT, timing.minuteNanos());
         schedule(Chore.ROUTINE, timing.minuteNanos());
     }
@@ -207,14 +215,25 @@ final class SyncSchedule implements AutoCloseable {
     /** A reader stays one until its user confirms, because its edits were never meant for the others. */
     private void checkRole() throws AgentException, IOException {
         try {
-            if (session.isWriter()) session.tag.requireWritable();
+            session.tag.requireWritable();
+            mayWrite = !session.isWriter();
         } catch (AgentException e) {
             if (!e.is(ErrorCode.NOT_ALLOWED)) throw e;
+            mayWrite = false;
             host.update(sync -> sync.as(SyncRole.READER));
             host.saveRecord();
             replica.become(Replica.Role.READER);
             refusal = null;
         }
+    }
+
+    /** Whether this machine is a reader that the owner has made a writer. */
+    boolean mayWrite() {
+        return mayWrite;
+    }
+
+    void routineSoon() {
+        schedule(Chore.ROUTINE, 0);
     }
 
     void runChores() throws AgentException, IOException, InterruptedException {
@@ -226,6 +245,7 @@ final class SyncSchedule implements AutoCloseable {
                 case RETRY -> retry();
                 case ANNOUNCE -> session.announceVersion();
                 case DELIVERY -> checkDelivery();
+                case NARROW -> narrow();
                 case REST -> rest();
                 case AUDIT -> audit();
                 case ROUTINE -> routine();
@@ -261,20 +281,31 @@ final class SyncSchedule implements AutoCloseable {
         retriedAllUntilNanos = now() + retries.end(WorkBudget.Kind.WAITING, timing.settleNanos());
     }
 
-    private void checkDelivery() throws AgentException, IOException, InterruptedException {
+    private void checkDelivery() throws AgentException {
         if (!table.state().hasUnsent()) return;
         schedule(Chore.DELIVERY, Math.min(2 * timing.settleNanos(), (quietNanos / 2) << deliveryChecks));
         deliveryChecks = Math.min(deliveryChecks + 1, MAX_DOUBLINGS);
-        ArtifactVersion version = session.version().orElse(null);
-        if (version != null && parts.artifacts().lookup().isHeldElsewhere(version)) {
-            replica.delivered(new ChainPosition.Parent(version.number(), version.tree()));
-            isAlone = false;
-        } else {
-            isAlone = !session.hasMembersOnline();
-        }
+        isAlone = !teammates.checkDelivery(replica) && table.state().hasUnsent();
+    }
+
+    /** Does what a command waits for, which has changed the selection or asks for the state. */
+    void checkTeamNow() {
+        Stream.of(Chore.NARROW, Chore.DELIVERY).forEach(chore -> schedule(chore, 0));
+    }
+
+    private void narrow() throws AgentException, IOException, InterruptedException {
+        if (!table.state().isNarrowing()) return;
+        schedule(Chore.NARROW, replica.hasWork() ? quietNanos : 2 * timing.settleNanos());
+        Optional<ChainPosition.Parent> kept = replica.hasWork() ? Optional.empty() : teammates.findKept();
+        if (kept.isEmpty()) return;
+        replica.narrow(kept.get());
+        // Each pass reads the whole table.
+        dueNanos.put(Chore.NARROW, now() + timing.minuteNanos());
+        schedule(Chore.REST, quietNanos);
     }
 
     private void rest() throws IOException {
+        host.update(sync -> sync.selecting(table.state().selection()));
         host.saveRecord();
         session.tidy();
         if (session.countRows() <= MAX_EAGER_EXPORT_ROWS) export();
@@ -307,6 +338,7 @@ final class SyncSchedule implements AutoCloseable {
         schedule(Chore.ROUTINE, timing.minuteNanos());
         if (now() - exportedNanos > 10 * timing.minuteNanos()) export();
         session.sources.refresh();
+        session.lender.review();
         session.askForTag();
         Stream.of(
                         Obstacle.Reason.NO_SOURCE,

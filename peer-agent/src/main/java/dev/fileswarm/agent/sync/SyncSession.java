@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
@@ -13,6 +14,7 @@ import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.swarm.library.FileSource;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.FileReads;
 import dev.fileswarm.agent.sync.disk.FolderAudit;
@@ -25,6 +27,7 @@ import dev.fileswarm.agent.sync.plan.Member;
 import dev.fileswarm.agent.sync.plan.Replica;
 import dev.fileswarm.agent.sync.plan.Tag;
 import dev.fileswarm.agent.sync.remote.ChainTag;
+import dev.fileswarm.agent.sync.remote.Lender;
 import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
 import dev.fileswarm.agent.sync.remote.Serving;
 import dev.fileswarm.agent.sync.remote.SyncFetches;
@@ -39,6 +42,7 @@ import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.agent.sync.table.TableState;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -48,9 +52,12 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -88,6 +95,9 @@ final class SyncSession implements AutoCloseable {
         /** Hears that another member asks for a file. Any thread may call it. */
         void memberAsks();
 
+        /** Brings history and the working copy up to date with the table. Any other thread than the loop's may call it. */
+        void export();
+
         /** Runs a task on the loop's thread. Any thread may call it. */
         void post(Runnable task);
     }
@@ -101,6 +111,10 @@ final class SyncSession implements AutoCloseable {
     final SyncFetches fetches;
     final SyncSources sources;
     final Chronicle chronicle;
+    final Lender lender;
+
+    /** What has been left out while a command was waiting. */
+    final Map<LeftOutReason, PathList.Builder> leftOut = new EnumMap<>(LeftOutReason.class);
 
     private final SyncParts parts;
     private final Host host;
@@ -135,7 +149,8 @@ final class SyncSession implements AutoCloseable {
                     this::hashed));
             this.disk = new DiskFolder(
                     new DiskFolder.Parts(root, table, reads, review, parts.recorder(), this::tell, new FolderOwner()));
-            this.serving = open(new Serving(sync.artifact(), parts.transfers(), parts.hashes(), this::findForOthers));
+            this.lender = open(new Lender(sync.artifact(), parts.history(), home.resolve("lent"), new LoanTerms()));
+            this.serving = open(new Serving(sync.artifact(), parts.transfers(), parts.hashes(), new Served()));
             this.fetches = open(new SyncFetches(new SyncFetches.Parts(
                     new Staging(root),
                     timing,
@@ -150,6 +165,8 @@ final class SyncSession implements AutoCloseable {
                     sync, parts.artifacts(), parts.chains(), parts.history(), checkpoints, new TagListener());
 
             parts.recorder().recover(root, this::tell);
+            if (table.state().marker() == 0)
+                table.update(state -> state.selecting(sync.selection(), /* narrows= */ false));
             if (sync.adopts()) adopt();
             Deletions.Limits limits =
                     new Deletions.Limits(MAX_DELETED_FILES, parts.history().minBudgetBytes());
@@ -216,10 +233,6 @@ final class SyncSession implements AutoCloseable {
         } catch (MVStoreException closedOrDamaged) {
             return List.of(RecentChanges.ALL);
         }
-    }
-
-    boolean hasMembersOnline() throws InterruptedException {
-        return serving.hasOtherHolders();
     }
 
     void step() throws AgentException, IOException, InterruptedException {
@@ -293,7 +306,7 @@ final class SyncSession implements AutoCloseable {
             if (Thread.currentThread().isInterrupted()) return;
             replica.checkpoint();
         }
-        if (fetches.isIdle() && replica.hasCaughtUp() && table.hasAll()) new Staging(sync.folder()).delete();
+        if (fetches.isIdle() && replica.hasCaughtUp() && table.hasSelected()) new Staging(sync.folder()).delete();
         cache.measure();
         file.compact();
     }
@@ -310,15 +323,39 @@ final class SyncSession implements AutoCloseable {
         if (event instanceof AgentEvent.Warning warning) parts.notices().alert(Advice.of(warning.text()));
     }
 
-    /** A reader's edits and files that were ignored stay here. */
-    private Optional<FileBytes> findForOthers(ContentId content) {
-        host.memberAsks();
-        return cache.find(content)
-                .or(() -> fetches.find(content))
-                .or(() -> findOnDisk(
-                        content,
-                        row -> !row.isGuarded()
-                                && (isWriter() || row.disk().has(row.base().entry()))));
+    private final class Served implements FileSource {
+        /** A reader's edits and files that were ignored stay here. */
+        @Override
+        public Optional<FileBytes> find(ContentId content) {
+            host.memberAsks();
+            return cache.find(content)
+                    .or(() -> fetches.find(content))
+                    .or(() -> findOnDisk(
+                            content,
+                            row -> !row.isGuarded()
+                                    && (isWriter() || row.disk().has(row.base().entry()))));
+        }
+
+        @Override
+        public Optional<FileSource.Former> formerFor(PeerKey reader) {
+            return Optional.of(lender.to(reader));
+        }
+    }
+
+    private final class LoanTerms implements Lender.Owner {
+        @Override
+        public OptionalLong firstVersionFor(PeerKey reader) throws AgentException, IOException {
+            if (parts.artifacts().lookup().pinOwner(sync.artifact().owner()).equals(reader)) return OptionalLong.of(0);
+            return parts.writersOf(sync.artifact()).stream()
+                    .filter(writer -> PeerKey.parse(writer.key()).equals(reader))
+                    .mapToLong(writer -> Objects.requireNonNullElse(writer.firstNumber(), 0L))
+                    .findFirst();
+        }
+
+        @Override
+        public void export() {
+            host.export();
+        }
     }
 
     private Optional<FileBytes> findOnDisk(ContentId content, Predicate<PathRow> isMeant) {
@@ -407,10 +444,12 @@ final class SyncSession implements AutoCloseable {
             host.update(record -> record.withMount(mount));
         }
 
-        /** The user has chosen the other rules, or would not miss their files. */
+        /** Later on, the user has chosen the other rules, or would not miss their files. */
         @Override
         public void leftOut(String path, LeftOutReason reason) {
-            if (reason == LeftOutReason.VERSION_CONTROL)
+            if (host.hasCommand())
+                leftOut.computeIfAbsent(reason, _ -> new PathList.Builder()).add(path);
+            else if (reason == LeftOutReason.VERSION_CONTROL)
                 parts.notices()
                         .tellNews(Advice.of("the sync of " + sync.path() + " leaves out " + TreePaths.quote(path)
                                 + ", which belongs to version control"));

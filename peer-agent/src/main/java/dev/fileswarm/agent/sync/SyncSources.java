@@ -69,9 +69,7 @@ final class SyncSources implements Sources {
         return absences.computeIfAbsent(author, _ -> {
             try {
                 List<PeerName> writers = new ArrayList<>(List.of(artifact.owner()));
-                parts.artifacts().writers().list(artifact.latest()).stream()
-                        .filter(writer -> !writer.removed())
-                        .forEach(writer -> writers.add(new PeerName(writer.name())));
+                parts.writersOf(artifact).forEach(writer -> writers.add(new PeerName(writer.name())));
                 if (!author.equals(Revision.UNKNOWN_AUTHOR)) return !writers.contains(new PeerName(author));
                 for (PeerName writer : writers) {
                     if (!parts.tracker().isOnline(writer)) return false;

@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -15,6 +17,7 @@ import dev.fileswarm.agent.folder.working.FolderScans;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -34,6 +37,7 @@ import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Review;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.remote.ChainTag;
 import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
 import dev.fileswarm.agent.sync.store.SyncRecord;
@@ -45,6 +49,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +70,11 @@ final class SyncStart {
     /** Whether this folder is synced with this tag already. */
     private final boolean isRunning;
 
+    /** Whether the folder's edits have stayed on this machine so far. */
+    private final boolean beginsToSend;
+
+    private final Gitignores gitignores;
+
     /** Fails if the folder cannot be synced. */
     SyncStart(SyncParts parts, SyncRequest request, List<WatchStatus> others)
             throws AgentException, IOException, InterruptedException {
@@ -71,6 +82,9 @@ final class SyncStart {
         Path path = RealPaths.ofNearest(Path.of(request.path()));
         this.parts = parts;
         this.request = request;
+        Optional<WatchStatus> running = others.stream()
+                .filter(other -> other.sync() != null && Path.of(other.path()).equals(path))
+                .findFirst();
         List<String> mounts = MountTable.current().above(path);
         SyncRecord asWriter = new SyncRecord(
                 SyncRecord.FORMAT,
@@ -80,17 +94,28 @@ final class SyncStart {
                 SyncRole.WRITER,
                 mounts,
                 /* adopts= */ true,
-                List.of());
+                List.of(),
+                Objects.requireNonNullElse(
+                        request.selection(),
+                        running.map(other -> other.unshared().selection()).orElse(PathSelection.ALL)),
+                /* isPaused= */ false);
         this.role = readRole();
         this.sync = asWriter.as(role);
         requireUsable(path, others);
-        this.isRunning = others.stream()
-                .anyMatch(other -> other.sync() != null && Path.of(other.path()).equals(path));
+        this.isRunning = running.isPresent();
+        this.beginsToSend = role == SyncRole.WRITER
+                && running.filter(other -> other.sync() == SyncRole.WRITER).isEmpty();
+        this.gitignores = new Gitignores(path);
         boolean isOwn = tag.artifact().owner().equals(parts.machine());
         if (!isOwn && !(request.writers().isEmpty() && request.readers().isEmpty()))
             throw ErrorCode.NOT_ALLOWED.exception(
                     "only " + tag.artifact().owner() + " can add machines to " + tag.artifact(),
                     "leave out --with and --readers");
+        for (String writer : request.writers()) {
+            if (request.readers().stream().anyMatch(writer::equalsIgnoreCase))
+                throw ErrorCode.USAGE.exception(
+                        Printable.excerpt(writer) + " is named as a writer and as a reader", "choose one role");
+        }
         for (String writer : request.writers()) { // before anything is published
             PeerName name = UserInput.peerName(writer);
             TrackerProblems.explaining(() -> parts.tracker().peer(name));
@@ -196,26 +221,33 @@ final class SyncStart {
 
     SyncPreview preview(AgentListener listener) throws AgentException, IOException, InterruptedException {
         long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
-        if (version == null) return new SyncPreview(sync.target(), role, true, false, false, 0, present, 0);
-        if (!hasFiles()) return new SyncPreview(sync.target(), role, false, false, isPublic(), version.files(), 0, 0);
-        try (Checkout checkout =
-                        parts.folderOf(sync).open().filter(Checkout::isWhole).orElse(null);
+        if (version == null)
+            return new SyncPreview(sync.target(), role, true, false, false, 0, present, 0, 0, gitignores.listed());
+        if (!hasFiles() && !sync.selection().hasPatterns())
+            return new SyncPreview(sync.target(), role, false, false, isPublic(), version.files(), 0, 0, 0, 0);
+        try (Checkout checkout = !hasFiles()
+                        ? null
+                        : parts.folderOf(sync).open().filter(Checkout::isWhole).orElse(null);
                 TreeIndex index = TreeIndex.open(entriesOf(version))) {
             MergeCount count = MergeCount.of(
                     sync.folder(),
                     checkout == null ? null : checkout.base(),
                     index,
+                    sync.selection().filter(),
                     new HashingEvents(request.target().name().value(), listener));
             long published = role == SyncRole.READER ? 0 : Math.max(0, present - count.present()) + count.published();
+            long deleted = beginsToSend ? count.deleted() : 0;
             return new SyncPreview(
                     sync.target(),
                     role,
                     false,
-                    checkout == null && !isRunning,
+                    (hasFiles() && checkout == null && !isRunning) || deleted > 0,
                     isPublic(),
                     count.fetched(),
                     published,
-                    count.setAside());
+                    count.setAside(),
+                    deleted,
+                    0);
         }
     }
 
@@ -246,7 +278,10 @@ final class SyncStart {
                     PathFilter.ALL,
                     FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles(),
                     ExtraEntries.Depth.FILES_ONLY,
-                    _ -> files.incrementAndGet());
+                    path -> {
+                        files.incrementAndGet();
+                        if (version == null) gitignores.examine(path);
+                    });
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }
@@ -292,11 +327,21 @@ final class SyncStart {
                         .findings());
     }
 
-    void requireConsent() throws AgentException, IOException, InterruptedException {
-        if (version != null && !request.keepsBoth() && hasFiles() && !isWorkingCopy())
+    void requireConsent(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        if (!hasFiles()) return;
+        if (version == null) {
+            if (!Boolean.FALSE.equals(request.usesGitignore())) countFiles();
+            if (request.usesGitignore() == null && gitignores.listed() > 0)
+                throw ErrorCode.NOT_CONFIRMED.exception(
+                        "nothing was synced, because .gitignore lists " + Count.of(gitignores.listed(), "file") + " of "
+                                + sync.path(),
+                        "add --gitignore to leave them out, or --no-gitignore to sync them too");
+        } else if (!request.keepsBoth()
+                && (!isWorkingCopy() || (beginsToSend && preview(listener).isMerge()))) {
             throw ErrorCode.FILE_EXISTS.exception(
                     sync.path() + " has files already, which the sync would merge with " + sync.target(),
                     "add --keep-both to do that, or choose an empty folder");
+        }
     }
 
     /** Creates the folder and the artifact if they are missing, and returns the sync's record. A former sync's table stays. */
@@ -306,6 +351,7 @@ final class SyncStart {
         Files.createDirectories(sync.folder());
         if (former == null) store.delete(sync);
         if (version == null) {
+            gitignores.adopt();
             // A new artifact is private from its first version on.
             parts.artifacts().readers().replace(sync.artifact().latest(), firstReaders());
             try (ServedCheckpoint checkpoints = new ServedCheckpoint(
@@ -321,7 +367,9 @@ final class SyncStart {
                 role,
                 sync.mounts(),
                 adopts,
-                former == null ? List.of() : former.recent());
+                former == null ? List.of() : former.recent(),
+                former == null || request.selection() != null ? sync.selection() : former.selection(),
+                former != null && former.isPaused());
     }
 
     /** The writers can read without being on the list. */
@@ -329,11 +377,17 @@ final class SyncStart {
         return request.readers().isEmpty() ? List.of(parts.machine().value()) : request.readers();
     }
 
-    /** Call this once the artifact exists. */
+    /** Call this once the artifact exists. A writer that is named as a reader becomes one. */
     void addMembers() throws AgentException, IOException {
         Reference artifact = sync.artifact().latest();
-        for (String writer : request.writers()) parts.artifacts().writers().add(artifact, new PeerName(writer));
-        if (version == null || request.readers().isEmpty() || !hasReaders()) return;
-        for (String reader : request.readers()) parts.artifacts().readers().add(artifact, reader);
+        for (String writer : request.writers())
+            parts.artifacts().writers().add(artifact, new PeerName(writer), request.sharesHistory());
+        if (version == null || request.readers().isEmpty()) return;
+        List<ArtifactWriter> writers = parts.writersOf(sync.artifact());
+        for (String reader : request.readers()) {
+            if (hasReaders()) parts.artifacts().readers().add(artifact, reader);
+            if (writers.stream().anyMatch(writer -> writer.name().equalsIgnoreCase(reader)))
+                parts.artifacts().writers().remove(artifact, new PeerName(reader));
+        }
     }
 }

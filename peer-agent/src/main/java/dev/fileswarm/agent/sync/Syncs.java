@@ -8,11 +8,13 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.download.tree.UnstoredEntries;
 import dev.fileswarm.agent.folder.working.Checkout;
+import dev.fileswarm.agent.history.restore.TeamFiles;
 import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
@@ -29,11 +31,16 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.store.SyncStore;
 import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.tracker.SyncClient;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,8 +51,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +66,8 @@ public final class Syncs implements AutoCloseable {
 
     /** How long the command that joins a sync waits for a machine that has its files. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private static final int MAX_LEFT_OUT = 5;
 
     private final SyncParts parts;
     private final SyncStore store;
@@ -111,7 +120,7 @@ public final class Syncs implements AutoCloseable {
         try (KeyedLock.Held _ = commands.acquire(parts.publisher().tagOf(request.target()))) {
             SyncStart start = begin(request, others);
             start.reviewMembers();
-            start.requireConsent();
+            start.requireConsent(listener);
             SyncLoop former = loops.get(start.record().target());
             SyncRecord record = start.create(former == null ? null : former.record(), store);
             formerWatch.close();
@@ -119,6 +128,11 @@ public final class Syncs implements AutoCloseable {
             if (former != null) former.stop();
             store.save(record);
             SyncLoop loop = install(record, /* forCommand= */ true);
+
+            PathSelection selection = request.selection();
+            if (selection != null && (former != null || record.adopts())) select(loop, selection);
+            if (record.isPaused())
+                return loop.await(last -> !last.isPublishing()).status();
 
             boolean isPromoted = former != null && former.record().role() != record.role();
             JoinProgress progress = new JoinProgress(loop, listener);
@@ -128,12 +142,76 @@ public final class Syncs implements AutoCloseable {
                 progress.tell(last);
                 return last.isIdle() && (!last.lacksSource() || System.nanoTime() - deadlineNanos >= 0);
             });
+            if (report.problem() == null) report = loop.checkTeam();
             if (report.status().state() == WatchStatus.State.HELD || report.lacksSource())
                 report.status().warnings().forEach(warning -> listener.on(new AgentEvent.Warning(warning.text())));
-            export(loop);
+            loop.export();
+            if (former == null && report.problem() == null) noteLeftOut(loop, listener);
             if (former == null) noteUnstored(record, listener);
             return report.status();
         }
+    }
+
+    private static void select(SyncLoop loop, PathSelection selection)
+            throws AgentException, IOException, InterruptedException {
+        loop.call(session -> {
+            session.replica.select(selection);
+            return session;
+        });
+    }
+
+    private static void noteLeftOut(SyncLoop loop, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        List<String> notes = loop.call(session -> session.leftOut.entrySet().stream()
+                .filter(kind -> kind.getKey() != LeftOutReason.OWN_FILE)
+                .map(kind -> "left out (" + kind.getKey().description() + "): "
+                        + kind.getValue().build().names(MAX_LEFT_OUT))
+                .toList());
+        notes.forEach(note -> listener.on(new AgentEvent.Note(note)));
+    }
+
+    /** A new loop takes over, so that the transfers of the former one end. */
+    boolean setPaused(Reference target, boolean isPaused) throws AgentException, IOException, InterruptedException {
+        start(SyncTiming.STANDARD);
+        try (KeyedLock.Held _ = commands.acquire(target)) {
+            SyncLoop former = loops.get(target);
+            if (former == null || former.record().isPaused() == isPaused) return false;
+            former.stop();
+            SyncRecord record = former.record().paused(isPaused);
+            try {
+                store.save(record);
+            } finally {
+                install(record, /* forCommand= */ false);
+            }
+            Objects.requireNonNull(loops.get(target)).await(last -> !isPaused || !last.isPublishing());
+            return true;
+        }
+    }
+
+    SyncParts parts() {
+        return parts;
+    }
+
+    SyncLoop loopAt(String folder) throws AgentException {
+        return loops.values().stream()
+                .filter(loop -> loop.record().path().equals(folder))
+                .findFirst()
+                .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(
+                        folder + " is not synced",
+                        Advice.of("list the synced folders: ").command("status")));
+    }
+
+    /** The owner sends a message when it changes a member's role. */
+    public void on(FeedEvent event) {
+        if (event instanceof FeedEvent.MessageWaiting) loops.values().forEach(SyncLoop::checkRole);
+    }
+
+    /** Opens what the members of a sync have kept. Empty unless this machine syncs the artifact. */
+    public Optional<TeamFiles> teamOf(ArtifactId artifact) {
+        return loops.values().stream()
+                .filter(loop -> loop.record().artifact().equals(artifact))
+                .findFirst()
+                .map(loop -> new Borrower(parts, loop));
     }
 
     /** Names what this system's disks cannot hold as the others have it. */
@@ -219,6 +297,7 @@ public final class Syncs implements AutoCloseable {
         try (KeyedLock.Held _ = commands.acquire(target)) {
             SyncLoop loop = Objects.requireNonNull(loops.get(target));
             requirePlain(request, loop.record());
+            requireRunning(loop.record());
             parts.artifacts().moves().requireWritable(request.target());
             long before = loop.call(
                     session -> session.version().map(ArtifactVersion::number).orElse(0L));
@@ -235,10 +314,17 @@ public final class Syncs implements AutoCloseable {
                         status.subject() + " needs you: " + status.problem(),
                         new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));
             status.warnings().forEach(warning -> listener.on(new AgentEvent.Warning(warning.text())));
-            export(loop);
+            loop.export();
             TagMoves.Head head = parts.artifacts().moves().head(request.target());
             return reportOf(head, head.version().number() != before, loop.record());
         }
+    }
+
+    private static void requireRunning(SyncRecord sync) throws AgentException {
+        if (sync.isPaused())
+            throw ErrorCode.NOT_CURRENT.exception(
+                    "the sync of " + sync.path() + " is paused",
+                    Advice.ofCommand("resume " + ShellWord.of(sync.path())));
     }
 
     /** These options would change the folder for every member, until the sync's next look undid that. */
@@ -290,6 +376,7 @@ public final class Syncs implements AutoCloseable {
             loop.await(last -> !last.isPublishing());
             long count = loop.call(session -> session.replica.takeBackDeletions(path));
             if (count == 0) return 0;
+            requireRunning(loop.record());
             SyncReport report = loop.await(SyncReport::isIdle);
             if (report.lacksSource() || report.problem() != null)
                 throw ErrorCode.NO_SOURCE.exception(
@@ -302,19 +389,7 @@ public final class Syncs implements AutoCloseable {
 
     /** Brings history and the working copies up to date with the tables. Call it before reading those. */
     public void exportAll() {
-        loops.values().forEach(Syncs::export);
-    }
-
-    private static void export(SyncLoop loop) {
-        if (loop.version().isEmpty()) return;
-        try {
-            loop.call(session -> session.chronicle.export(session.table.state().head()))
-                    .get();
-        } catch (AgentException | IOException | ExecutionException e) {
-            log.info("the record of {} is not up to date: {}", loop.record().path(), e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        loops.values().forEach(SyncLoop::export);
     }
 
     /** Makes the syncs look at their tags now, after this machine has moved one. */
@@ -356,7 +431,7 @@ public final class Syncs implements AutoCloseable {
     public List<Share> withdraw(List<String> words) throws IOException {
         List<Share> ended = new ArrayList<>();
         for (SyncLoop loop : named(words).toList()) {
-            export(loop);
+            loop.export();
             ended.add(shareOf(loop));
             loop.stop();
             loop.retractWarning();
@@ -364,8 +439,18 @@ public final class Syncs implements AutoCloseable {
             loops.remove(loop.record().target(), loop);
             parts.folderOf(loop.record()).withdraw();
             DiskFolder.unmark(loop.record().folder());
+            leave(loop.record().target());
         }
         return ended;
+    }
+
+    /** Without the tracker, the others see this machine's sync as stopped. */
+    private void leave(Reference target) {
+        try {
+            new SyncClient(parts.tracker()).leave(target);
+        } catch (TrackerException e) {
+            log.info("the members of {} do not learn that this sync has ended: {}", target, e.toString());
+        }
     }
 
     @Override

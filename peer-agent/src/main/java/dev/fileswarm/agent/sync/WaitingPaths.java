@@ -55,8 +55,15 @@ final class WaitingPaths {
     private final List<WatchStatus.Waiting> causes = new ArrayList<>();
     private final Set<Obstacle.Reason> reasons = EnumSet.noneOf(Obstacle.Reason.class);
 
-    WaitingPaths(SyncRecord sync, PathTable table) {
+    /** @param mayWrite whether this machine is a reader that the owner has made a writer */
+    WaitingPaths(SyncRecord sync, PathTable table, boolean mayWrite) {
         this.sync = sync;
+        if (mayWrite) {
+            reasons.add(Obstacle.Reason.STAYS_LOCAL);
+            add(
+                    "your edits, although " + sync.artifact().owner() + " has made this machine a writer",
+                    Advice.of("to send them from now on: ").command(sync.arguments("sync")));
+        }
         Stream.concat(NEEDING_USER.stream(), PASSING.stream()).forEach(reason -> {
             long count = table.count(reason);
             if (count == 0) return;
@@ -86,7 +93,7 @@ final class WaitingPaths {
     }
 
     boolean needsUser() {
-        return !Collections.disjoint(reasons, NEEDING_USER);
+        return reasons.contains(Obstacle.Reason.STAYS_LOCAL) || !Collections.disjoint(reasons, NEEDING_USER);
     }
 
     /** All causes in one sentence; null if no path waits. */

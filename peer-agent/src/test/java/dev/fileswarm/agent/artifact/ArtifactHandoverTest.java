@@ -39,7 +39,7 @@ class ArtifactHandoverTest {
                     new TagHistory(List.of(move(20, 2))),
                     "stable",
                     new TagHistory(List.of(move(30, 2), move(10, 1))))),
-            List.of(new SignedWriters.Writer(WRITER, KEY, 5_000L, 50_000L)),
+            List.of(new SignedWriters.Writer(WRITER, KEY, 5_000L, 50_000L, null)),
             List.of(),
             List.of());
 
@@ -50,7 +50,7 @@ class ArtifactHandoverTest {
         assertThat(plan.lastNumber()).isEqualTo(2);
         assertThat(plan.lastCounter()).isEqualTo(30);
         assertThat(plan.disowned()).containsExactly(900L);
-        assertThat(plan.writers()).containsExactly(new SignedWriters.Writer(WRITER, KEY, 2L, 30L));
+        assertThat(plan.writers()).containsExactly(new SignedWriters.Writer(WRITER, KEY, 2L, 30L, null));
     }
 
     @Test

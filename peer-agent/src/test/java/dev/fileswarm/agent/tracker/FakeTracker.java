@@ -77,6 +77,7 @@ public final class FakeTracker implements AutoCloseable {
     private final Map<String, FakePeer> peers = new TreeMap<>();
     private final Map<String, String> tokens = new LinkedHashMap<>();
     private final Map<String, String> nonces = new LinkedHashMap<>();
+    private final FakeSyncs syncs = new FakeSyncs();
     private final Set<String> banned = new HashSet<>();
     /** In the order in which they were made. */
     private final List<FakeOffer> offers = new ArrayList<>();
@@ -402,6 +403,9 @@ public final class FakeTracker implements AutoCloseable {
                         : artifacts.moveTag(author(request, path), path, body);
             case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
             case "PUT subscriptions" -> assignments.subscribe(signedIn(request).name, body);
+            case "PUT syncs" -> syncs.put(path, signedIn(request), body);
+            case "DELETE syncs" -> syncs.put(path, signedIn(request), null);
+            case "GET syncs" -> page(request.getUrl(), syncs.list(path));
             case "GET assignments" -> page(request.getUrl(), assignments.list());
             case "POST subscriber-reports" -> assignments.report(body);
             case "GET rollouts" -> rollouts.get(request.getUrl(), path);

@@ -197,7 +197,7 @@ class WatchHoldsTest extends WatchFixture {
         FolderStatus copy = anna().foldersAt(docs.toString()).getFirst();
 
         assertThat(history.deletedFiles(copy)).extracting(DeletedFile::path).containsExactly("sub/b.txt");
-        history.restoreDeleted(copy, List.of("sub/b.txt"), NOBODY);
+        history.restoreDeleted(copy, List.of("sub/b.txt"), false, NOBODY);
         assertThat(docs.resolve("sub/b.txt")).hasContent("bee");
     }
 

@@ -17,12 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the tracker's id
  */
 public record Payloads(String cluster) {
-    /** An entry of a list of writers. A removed writer has the last version number and tag counter that it may have signed. */
+    /**
+     * An entry of a list of writers. A removed writer has the last version number and tag counter that it may have signed.
+     *
+     * @param firstNumber the oldest version whose former files the writer may fetch from the others; null for all
+     */
     public record Writer(
             String name,
             String key,
             @Nullable Long lastNumber,
-            @Nullable Long lastCounter) {}
+            @Nullable Long lastCounter,
+            @Nullable Long firstNumber) {}
 
     public byte[] ofVersion(
             PeerName owner,
@@ -70,6 +75,7 @@ public record Payloads(String cluster) {
             fields.field("writer", writer.name().toLowerCase(Locale.ROOT)).field("key", writer.key());
             if (writer.lastNumber() != null) fields.field("last-number", writer.lastNumber());
             if (writer.lastCounter() != null) fields.field("last-counter", writer.lastCounter());
+            if (writer.firstNumber() != null) fields.field("first-number", writer.firstNumber());
         }
         return fields.bytes();
     }

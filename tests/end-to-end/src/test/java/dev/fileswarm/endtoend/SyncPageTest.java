@@ -139,6 +139,10 @@ class SyncPageTest {
         browser.click("button", "Compare");
         assertThat(browser.await("dialog", "Theirs, from sara").getText()).contains("by Sam", "by Sara");
         browser.assertPresentable("agent-conflict");
+        Files.writeString(sams.resolve(DRAFT), "by Sam, again");
+        browser.click("dialog button", "Keep theirs");
+        browser.await("dialog .notice", "It has changed; compare again");
+        browser.await("dialog", "by Sam, again");
         browser.confirm("Keep theirs");
 
         awaitText(saras.resolve(DRAFT), "by Sara");

@@ -16,7 +16,10 @@ record Writer(
         String key,
 
         @Schema(description = LAST_NUMBER) @Nullable Long lastNumber,
-        @Schema(description = LAST_COUNTER) @Nullable Long lastCounter) {
+        @Schema(description = LAST_COUNTER) @Nullable Long lastCounter,
+        @Schema(description = FIRST_NUMBER) @Nullable Long firstNumber) {
+    static final String FIRST_NUMBER =
+            "The oldest version of a sync whose former files the writer may fetch from its members; absent for all.";
     static final String LAST_NUMBER = "The last version number that a removed writer may have signed.";
     static final String LAST_COUNTER = "The last tag counter that a removed writer may have signed.";
 

@@ -92,7 +92,8 @@ record WritersDocument(
 
     byte[] payload(Payloads payloads, ArtifactId artifact) {
         List<Payloads.Writer> signed = writers.stream()
-                .map(one -> new Payloads.Writer(one.name(), one.key(), one.lastNumber(), one.lastCounter()))
+                .map(one -> new Payloads.Writer(
+                        one.name(), one.key(), one.lastNumber(), one.lastCounter(), one.firstNumber()))
                 .toList();
         return payloads.ofWriters(artifact.owner(), artifact.name().value(), counter, signed);
     }

@@ -39,12 +39,15 @@ record WritersRequest(
             Long lastNumber,
 
             @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = Writer.LAST_COUNTER) @Nullable
-            Long lastCounter) {
+            Long lastCounter,
+
+            @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = Writer.FIRST_NUMBER) @Nullable
+            Long firstNumber) {
 
         Writer toWriter() {
             if ((lastNumber == null) != (lastCounter == null))
                 throw ProblemException.invalid("writers", "must have both lastNumber and lastCounter, or neither");
-            return new Writer(new PeerName(name).value(), key, lastNumber, lastCounter);
+            return new Writer(new PeerName(name).value(), key, lastNumber, lastCounter, firstNumber);
         }
     }
 

@@ -43,6 +43,9 @@ final class Examples {
             "listTagMoves",
             "listArchives",
             "reportArchive",
+            "listSyncMembers",
+            "reportSync",
+            "leaveSync",
             "promoteRollout",
             "retryRollout");
     private static final String NAME = "ann";
@@ -170,6 +173,11 @@ final class Examples {
                         "archived",
                         "Version 1 is archived",
                         Map.of("versions", List.of(Map.of("number", 1, "state", "archived")))));
+            case "reportSync" ->
+                List.of(new Body(
+                        "paused",
+                        "Paused before the first version",
+                        Map.of("state", "paused", "version", 0, "hasAll", false, "keepsAll", false)));
             case "reportStates" ->
                 List.of(new Body(
                         "live",

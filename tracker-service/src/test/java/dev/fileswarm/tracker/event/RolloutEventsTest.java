@@ -3,13 +3,17 @@ package dev.fileswarm.tracker.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.tracker.TestChange;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.TestVersion;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -182,6 +186,38 @@ class RolloutEventsTest {
                     .is(204);
 
             client.await("archives", _ -> client.all("archives").size() == 2);
+        }
+    }
+
+    @Test
+    void a_small_change_comes_whole_to_the_watchers_that_may_read_it() {
+        TestVersion secret = TestVersion.of(ann, "secret", 1);
+        TestVersion open = TestVersion.of(ann, "open", 1);
+        secret.publish().is(201);
+        open.publish().is(201);
+        String salt = ann.api()
+                .send("PUT", secret.path() + "/readers", Map.of("readers", List.of(web.name())))
+                .is(200)
+                .text("salt");
+        String query = "?topics=rollouts&watch=" + ann.name() + "/secret&watch=" + ann.name() + "/open";
+        // Only the tracker that takes a change relays it.
+        URI url = TestTracker.shared().url();
+        try (EventClient reader = EventClient.open(url, web.token(), query, null);
+                EventClient stranger = EventClient.open(url, peer("eve").token(), query, null)) {
+            Stream.of(reader, stranger).forEach(client -> client.await("rollout", _ -> true));
+            TestChange change = TestChange.after(secret.withAttributes(Map.of("private", salt)));
+            change.publish().is(201);
+            TestChange.after(open).publish().is(201);
+
+            JsonNode event = reader.await("change", _ -> true).data();
+            assertThat(event.get("change").asString()).isEqualTo(change.encoded());
+            assertThat(event.get("tag"))
+                    .isEqualTo(ann.api().get(secret.path() + "/tags/latest").json());
+            assertThat(stranger.await("change", _ -> true)
+                            .data()
+                            .at("/tag/version/name")
+                            .asString())
+                    .isEqualTo("open");
         }
     }
 

@@ -52,6 +52,7 @@ import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.RolloutsService;
+import dev.fileswarm.agent.service.SyncsService;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -69,6 +70,7 @@ import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
+import dev.fileswarm.agent.sync.SyncControls;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -401,6 +403,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TreesService trees() {
         return services.trees();
+    }
+
+    @Override
+    public SyncsService syncs() {
+        return new SyncControls(watches().syncs(), people());
     }
 
     @Override

@@ -140,7 +140,6 @@ record DownloadServices(
                 new PushRecovery(storage.trees(), network.tracker().artifacts(), recorder);
         LostVersions lostVersions = opened.add(new LostVersions(network.tracker(), artifacts.lookup()));
         GuestLinkSubjects linkSubjects = new GuestLinkSubjects(links, artifacts.lookup(), network.tracker());
-        History history = new History(restorer, linkSubjects, indexes.chains());
 
         StreamReaders readers = new StreamReaders(
                 transfers,
@@ -184,6 +183,7 @@ record DownloadServices(
                         new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log, tagEvents),
                         store)),
                 opened.add(new Syncs(syncParts, store)));
+        History history = new History(restorer, linkSubjects, indexes.chains(), watches.syncs()::teamOf);
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -217,6 +217,7 @@ record DownloadServices(
         network.feed().listen(artifacts.grants());
         network.feed().listen(subscriptions.events());
         network.feed().listen(network.connectivity());
+        network.feed().listen(watches.syncs()::on);
         artifacts.grants().onChange(_ -> subscriptions.events().on(new FeedEvent.ReadersChanged(null)));
 
         Gateways.Parts parts = new Gateways.Parts(

@@ -9,11 +9,14 @@ import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.history.HeldVersion;
+import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
+import dev.fileswarm.agent.service.history.RestorePreview;
 import dev.fileswarm.agent.service.history.TextPatch;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -22,13 +25,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that show and restore what this machine's history has. None of them needs the tracker or a peer. */
+/** The routes that show and restore what history has. None of them needs the tracker or a peer. */
 @NullMarked
 record HistoryRoutes(AgentService agent, PathGuard guard) {
     private static final long MAX_COMPARED_BYTES = 16 << 20;
@@ -96,7 +100,30 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
         }
     }
 
+    /** A file or folder of a working copy at a time. The root is the empty path. */
+    record Past(Copy copy, String path, Instant time) {
+        Past {
+            Objects.requireNonNull(copy);
+            Objects.requireNonNull(path);
+            Objects.requireNonNull(time);
+        }
+    }
+
+    record PastPreview(PastState state, RestorePreview files) {}
+
+    /** @param version the one that the preview has named */
+    record RestorePast(Past past, long version, boolean removesExtras) {
+        RestorePast {
+            Objects.requireNonNull(past);
+        }
+    }
+
     void addTo(PageApi api) {
+        api.stream("history/past", Past.class, (past, events, _) -> previewPast(past, events::accept));
+        api.stream(
+                "history/past/restore",
+                RestorePast.class,
+                (restore, events, _) -> restorePast(restore, events::accept));
         api.call("history", ArtifactId.class, this::held);
         api.call("history/revisions", ArtifactFile.class, this::revisions);
         api.stream("history/revision", RevisionQuery.class, (query, _, _) -> show(query));
@@ -151,7 +178,7 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
             throws AgentException, IOException, InterruptedException {
         FolderStatus copy = guard.workingCopy(restore.folder(), restore.file().artifact());
         PathRevision revision = find(revisions(restore.file()), restore.revision());
-        Path target = placeOf(revision.path(), copy);
+        Path target = placeOf(pathOf(revision, restore.file()), copy);
         Path parent = Files.createDirectories(Objects.requireNonNull(target.getParent()));
         FetchTarget destination = new FetchTarget(parent, String.valueOf(target.getFileName()), /* force= */ true);
         return agent.history().restore(toStream(revision).with(destination, FetchOptions.DEFAULT), listener);
@@ -161,7 +188,7 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
     private boolean isPresent(Restore restore) throws AgentException, IOException, InterruptedException {
         PathRevision revision = find(revisions(restore.file()), restore.revision());
         Path file = placeOf(
-                revision.path(),
+                pathOf(revision, restore.file()),
                 guard.workingCopy(restore.folder(), restore.file().artifact()));
         if (revision.size() > MAX_COMPARED_BYTES
                 || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
@@ -176,7 +203,46 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
         FolderStatus copy =
                 guard.workingCopy(restore.copy().folder(), restore.copy().artifact());
         for (String path : restore.paths()) PathGuard.inside(Path.of(copy.path()), path);
-        return agent.history().restoreDeleted(copy, restore.paths(), listener);
+        return agent.history().restoreDeleted(copy, restore.paths(), /* takesRest= */ false, listener);
+    }
+
+    /** A file that has moved since is restored at its present path. */
+    private static String pathOf(PathRevision revision, ArtifactFile asked) {
+        return TreePaths.isBelow(revision.path(), asked.path()) ? revision.path() : asked.path();
+    }
+
+    private PastPreview previewPast(Past past, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        PastState state = agent.history().findAt(past.copy().artifact().latest(), past.path(), past.time());
+        return new PastPreview(state, agent.history().preview(requestFor(past, state), listener));
+    }
+
+    /** Fails if the time names another version by now than the one that the user has seen. */
+    private FetchReport restorePast(RestorePast restore, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        Past past = restore.past();
+        PastState state = agent.history().findAt(past.copy().artifact().latest(), past.path(), past.time());
+        if (state.version().number() != restore.version())
+            throw ErrorCode.NOT_CURRENT.exception(
+                    "that time now means v" + state.version().number(), "look at the preview again");
+        FetchRequest request = requestFor(past, state);
+        Files.createDirectories(request.folderPath());
+        return agent.history()
+                .restore(
+                        restore.removesExtras()
+                                ? request.with(request.destination().deleting(), request.options())
+                                : request,
+                        listener);
+    }
+
+    private FetchRequest.Tree requestFor(Past past, PastState state) throws AgentException, IOException {
+        Path target = placeOf(
+                past.path(), guard.workingCopy(past.copy().folder(), past.copy().artifact()));
+        TreeRequest tree = TreeRequest.of(state.version(), List.of(), List.of(), /* outsideLinks= */ false)
+                .at(state.path());
+        FetchTarget destination = new FetchTarget(
+                Objects.requireNonNull(target.getParent()), String.valueOf(target.getFileName()), /* force= */ true);
+        return new FetchRequest.Tree(state.version().body().toString(), tree, destination, FetchOptions.DEFAULT);
     }
 
     /** Returns where a working copy has a file of its artifact. The copy may be a subfolder, or that file alone. */

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.PeerShare;
 import dev.fileswarm.agent.service.event.Transports;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
@@ -111,7 +112,8 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         Reference chosen = UserInput.reference(wanted.reference());
         ArtifactVersion version = agent.trees().resolve(chosen).version();
         if (wanted.tag() != null) chosen = chosen.withSelector(new Reference.Tag(wanted.tag()));
-        List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
+        List<String> include =
+                wanted.paths().stream().map(PathSelection::patternOf).toList();
         String root = Objects.requireNonNullElse(wanted.root(), "");
         String ownName = new PathReference(chosen, root).name();
         return new FetchRequest.Tree(

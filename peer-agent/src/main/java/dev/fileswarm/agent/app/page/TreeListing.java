@@ -65,11 +65,6 @@ final class TreeListing {
         return changes;
     }
 
-    /** Returns the gitignore pattern that matches exactly this path of a tree, whatever characters it has. */
-    static String pattern(String path) {
-        return "/" + path.replaceAll("[\\\\*?\\[\\] ]", "\\\\$0");
-    }
-
     private static Child describe(String name, TreeEntry entry) {
         return switch (entry) {
             case TreeEntry.Folder _ -> new Child(name, "folder", 0, 0);

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.daemon.KeptFolders;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Times;
@@ -10,14 +11,21 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.SyncMember;
+import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What {@code status} and {@code shares} say about watched folders, and about the conflict copies in any working copy. */
@@ -70,10 +78,69 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map
 
     /** Prints notes and warnings, and returns the fields for the JSON result. */
     public Map<String, Object> print(Output output) {
+        return print(output, Map.of());
+    }
+
+    /** The members of the syncs by folder, as far as the tracker tells them. */
+    public Map<String, List<SyncMember>> members(AgentService agent) throws IOException {
+        Map<String, List<SyncMember>> members = new HashMap<>();
+        for (WatchStatus watch : watches) {
+            try {
+                if (watch.sync() != null)
+                    members.put(watch.path(), agent.syncs().members(watch.path()));
+            } catch (AgentException e) {
+                // The sync has the same problem, and names it.
+            }
+        }
+        return members;
+    }
+
+    /** Warns of the changes that the other members may not get once this machine's agent has stopped. */
+    public void warnOfUnsent(Output output) {
+        for (WatchStatus watch : watches) {
+            boolean isChecking = watch.sync() == SyncRole.WRITER
+                    && watch.state() == WatchStatus.State.PENDING
+                    && watch.behind() == null;
+            if (watch.hasUnsent() || isChecking)
+                output.warn(Advice.of((watch.hasUnsent()
+                                        ? "no other member has all of your changes in "
+                                        : "the agent was still checking for changes in ")
+                                + watch.path() + "; to pass them on: ")
+                        .command("sync " + ShellWord.of(watch.path()) + " --wait"));
+        }
+    }
+
+    /** Says which part of its folder a sync takes, unless that is all of it. */
+    public static void notePart(WatchStatus watch, Output output) {
+        PathSelection part = watch.unshared().selection();
+        if (!part.hasPatterns()) return;
+        String options = Stream.concat(
+                        part.include().stream().map(pattern -> "--include " + ShellWord.printable(pattern)),
+                        part.exclude().stream().map(pattern -> "--exclude " + ShellWord.printable(pattern)))
+                .collect(Collectors.joining(" "));
+        output.note("this machine takes a part: " + options);
+        if (watch.unshared().isNarrowing())
+            output.note(
+                    "some files outside that part stay here until a member that takes the whole folder is online, and has them");
+    }
+
+    /** The same with the members of the syncs. */
+    public Map<String, Object> print(Output output, Map<String, List<SyncMember>> members) {
+        List<Map<String, Object>> rows = new ArrayList<>();
         for (WatchStatus watch : watches) {
             if (watch.isOvertaken()) watch.warning().ifPresent(output::note);
             else if (watch.problem() == null) output.note(watch.summary());
             else watch.warnings().forEach(output::warn);
+            if (watch.state() == WatchStatus.State.PAUSED)
+                output.note(Advice.of("to go on: ").command("resume " + ShellWord.of(watch.path())));
+            notePart(watch, output);
+            List<SyncMember> team = members.getOrDefault(watch.path(), List.of());
+            team.forEach(member ->
+                    output.note("  " + member.name() + " (" + member.role() + "): " + MemberRows.stateOf(member)));
+            rows.add(fieldsOf(watch));
+            if (!team.isEmpty())
+                rows.getLast()
+                        .put("members", team.stream().map(MemberRows::fieldsOf).toList());
             watch.recent().stream()
                     .limit(MAX_CHANGES)
                     .forEach(change -> output.note(change.summary() + ", at "
@@ -90,8 +157,7 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map
             output.warn(Advice.of("changes in " + path + " are pushed only while an agent runs; to keep one running: ")
                     .command("service install"));
         Map<String, Object> fields = new LinkedHashMap<>();
-        if (!watches.isEmpty())
-            fields.put("watches", watches.stream().map(WatchReport::fieldsOf).toList());
+        if (!watches.isEmpty()) fields.put("watches", rows);
         if (!conflicts.isEmpty()) fields.put("conflicts", conflicts);
         return fields;
     }

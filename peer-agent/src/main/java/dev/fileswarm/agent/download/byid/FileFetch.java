@@ -23,6 +23,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -177,17 +179,38 @@ public final class FileFetch implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10 + id.sizeBytes() / CUT_BYTES_PER_SECOND);
         swarm.awaitSearch();
         for (FileLink link : swarm.links()) {
-            while (System.nanoTime() - deadlineNanos < 0) {
-                try (FileLink.Answer answer = link.ask(FilesRequest.Kind.CUTS, List.of(id));
-                        OutputStream out = Files.newOutputStream(file)) {
-                    if (!answer.readFlag()) break;
-                    while (answer.hasMore()) Channels.newChannel(out).write(answer.read(Long.MAX_VALUE));
-                    return true;
-                } catch (FileLink.Unanswered e) {
-                    log.debug("{} has sent no cut list: {}", link.peer().name(), e.getMessage());
-                    if (e.retryAfter().isEmpty()) break;
-                    Thread.sleep(e.retryAfter().get());
-                }
+            if (save(link, FilesRequest.Kind.CUTS, id, file, deadlineNanos)) return true;
+        }
+        return false;
+    }
+
+    /** Saves the records of the history that each online member lends to this machine, and returns the files by member. */
+    public Map<PeerName, Path> fetchHistories(Path folder, Duration patience) throws IOException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + patience.toNanos();
+        swarm.awaitAllLinks(patience.dividedBy(4));
+        Map<PeerName, Path> saved = new LinkedHashMap<>();
+        for (FileLink link : swarm.links()) {
+            Path file = Files.createTempFile(folder, "records", "");
+            if (save(link, FilesRequest.Kind.HISTORY, swarm.origin().id(), file, deadlineNanos))
+                saved.put(link.peer().name(), file);
+        }
+        return saved;
+    }
+
+    /** Saves an answer that the peer may first have to compute, with the few bytes that end it. */
+    private static boolean save(FileLink link, FilesRequest.Kind kind, ContentId id, Path file, long deadlineNanos)
+            throws IOException, InterruptedException {
+        while (System.nanoTime() - deadlineNanos < 0) {
+            try (FileLink.Answer answer = link.ask(kind, List.of(id));
+                    OutputStream out = Files.newOutputStream(file)) {
+                if (!answer.readFlag()) return false;
+                while (answer.hasMore()) Channels.newChannel(out).write(answer.read(Long.MAX_VALUE));
+                return true;
+            } catch (FileLink.Unanswered e) {
+                log.debug(
+                        "{} has not answered a request for {}: {}", link.peer().name(), kind, e.getMessage());
+                if (e.retryAfter().isEmpty()) return false;
+                Thread.sleep(e.retryAfter().get());
             }
         }
         return false;

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,6 +123,18 @@ final class FileSwarm implements AutoCloseable {
         try (Library.Registration _ = watch(changes::release)) {
             search();
             while (isSearching() && links().isEmpty()) changes.acquire();
+        }
+    }
+
+    /** Searches, and waits until every holder is linked or has failed. */
+    void awaitAllLinks(Duration patience) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + patience.toNanos();
+        Semaphore changes = new Semaphore(0);
+        try (Library.Registration _ = watch(changes::release)) {
+            search();
+            while (isSearching()) {
+                if (!changes.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) return;
+            }
         }
     }
 

@@ -54,6 +54,22 @@ final class CheckoutFiles implements LocalBytes, Closeable {
                 .find(wanted);
     }
 
+    boolean hasInPlace(Path folder, TreeEntry.File wanted) {
+        TreeEntry.File file =
+                checkout.path().equals(folder) ? index.findEqual(wanted).orElse(null) : null;
+        try {
+            return file != null
+                    && file.isExecutable() == wanted.isExecutable()
+                    && checkout.base()
+                                    .comparerAt(folder)
+                                    .peek(new EntryPair(file, file))
+                                    .recorded()
+                            != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private List<TreeEntry.File> equalFiles(TreeEntry.File wanted) {
         if (wanted.sizeBytes() == 0) return List.of();
         long[] sorted = byContent();

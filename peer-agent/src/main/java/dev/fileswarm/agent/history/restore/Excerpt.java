@@ -11,24 +11,31 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.staging.AssembledTree;
 import dev.fileswarm.agent.content.tree.staging.ModeLimits;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,11 +122,61 @@ record Excerpt(
         return filter.filesOf(index);
     }
 
-    /** The files that a plan writes, or all without a plan, which this machine lacks. */
+    /** The files that a plan writes, or all without a plan. */
+    Stream<TreeEntry.File> written(@Nullable UpdatePlan plan) {
+        return (plan == null ? filter : plan.untouched().written(filter)).filesOf(index);
+    }
+
+    /** Those of them that cannot be had. */
     Stream<TreeEntry.File> missing(@Nullable UpdatePlan plan) {
-        return (plan == null ? filter : plan.untouched().written(filter))
-                .filesOf(index)
-                .filter(file -> !held.has(index.outer(file)));
+        return written(plan).filter(file -> !held.has(index.outer(file)));
+    }
+
+    /** Fetches those of them that only other members have. */
+    void borrow(@Nullable UpdatePlan plan, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        held.borrow(written(plan).map(index::outer), listener);
+    }
+
+    /**
+     * The same for a target in the synced folder, without the files that are there already. It also lacks the files that this machine does
+     * not take, unless it takes none of them, since then those are what the user asks for.
+     */
+    Excerpt fitted(Path target) throws AgentException {
+        TeamFiles team =
+                held.team().filter(synced -> target.startsWith(synced.folder())).orElse(null);
+        if (team == null) return this;
+        String root = PathNames.current().treePath(team.folder(), target);
+        PathFilter selection = team.selection().filter();
+        UnaryOperator<TreeEntry.File> inFolder = file -> new TreeEntry.File(
+                index.isSingleFile() ? root : TreePaths.child(root, file.path()),
+                file.isExecutable(),
+                file.content(),
+                0,
+                0);
+        Predicate<TreeEntry.File> isSelected = file -> selection.selects(file.path(), /* isFolder= */ false);
+        boolean takesSome = root.isEmpty() || files().map(inFolder).anyMatch(isSelected);
+        if (!takesSome && files().map(inFolder).anyMatch(file -> wouldConflict(team, file)))
+            throw ErrorCode.FILE_REFUSED.exception(
+                    "nothing was restored, because " + TreePaths.quote(root)
+                            + " lies outside this machine's part, and the other members have newer files there",
+                    "to look at the earlier state, save it outside the synced folder (-o FOLDER); to restore it for everyone, add it to this machine's part first");
+        if (index.isSingleFile()) return this;
+        BitSet omitted = new BitSet();
+        files().forEach(file -> {
+            TreeEntry.File there = inFolder.apply(file);
+            if ((takesSome && !isSelected.test(there)) || held.isInPlace(team.folder(), there))
+                omitted.set(file.number());
+        });
+        PathFilter base = root.isEmpty() && filter.hasNoPatterns() ? selection : filter;
+        return new Excerpt(held, reference, isPrivate, index, base.without(omitted), modes);
+    }
+
+    /** A file that replaces one which this machine has never had is a conflict for the sync. */
+    private boolean wouldConflict(TeamFiles team, TreeEntry.File file) {
+        return held.timeline().findLast(file.path()).orElse(null) instanceof TreeEntry.File newest
+                && !newest.content().equals(file.content())
+                && Files.notExists(PathNames.current().locate(team.folder(), file.path()), LinkOption.NOFOLLOW_LINKS);
     }
 
     void requireFiles(@Nullable UpdatePlan plan) throws AgentException {
@@ -136,6 +193,12 @@ record Excerpt(
                 ? ""
                 : "history has files in " + absent.getFirst()
                         + ", which is missing: connect its disk, or move it back; or ";
+        if (held.team().isPresent())
+            throw ErrorCode.NOT_IN_HISTORY.exception(
+                    "nothing was restored, because no member that is online can give this machine some files of "
+                            + reference + ": " + String.join(", and ", lacks)
+                            + held.team().get().limits(),
+                    remedy + "leave them out with --exclude");
         throw ErrorCode.NOT_IN_HISTORY.exception(
                 "this machine's history lacks files of " + reference + ": " + String.join(", and ", lacks),
                 remedy + "restore them on another machine that had that version, or leave them out with --exclude");

@@ -11,25 +11,31 @@ import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.history.store.Loan;
 import dev.fileswarm.agent.history.store.Timeline;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the files of an artifact on this machine: in history, in the served copies, or in a working copy. Not thread-safe. */
+/** Finds the files of an artifact: in history, in the served copies, in a working copy, or at the other members of its sync. Not thread-safe. */
 final class HeldFiles implements LocalBytes, Closeable {
     /** No cache holds a larger file. */
     private static final long MAX_VERIFIED_BYTES = 256 << 20;
@@ -39,6 +45,9 @@ final class HeldFiles implements LocalBytes, Closeable {
     private final PublishedBytes published;
     private final WorkingCopies workingCopies;
     private final Set<FileIdentity> verified;
+    private final @Nullable TeamFiles team;
+    private final List<Loan> loans;
+    private @Nullable Predicate<ContentId> ofTeam;
     private @Nullable List<CheckoutFiles> checkouts;
     private @Nullable Predicate<String> evicted;
 
@@ -46,12 +55,20 @@ final class HeldFiles implements LocalBytes, Closeable {
      * Uses only the copies of the scopes that history knows, so that its records tell whose bytes these can be.
      *
      * @param verified the large kept files that have been read whole; this adds to it
+     * @param team the other members, whose files then count too; null for none. This closes it
      */
-    HeldFiles(HistoryStore store, SharedTrees trees, ArtifactId artifact, Set<FileIdentity> verified)
+    HeldFiles(
+            HistoryStore store,
+            SharedTrees trees,
+            ArtifactId artifact,
+            Set<FileIdentity> verified,
+            @Nullable TeamFiles team)
             throws IOException {
+        this.team = team;
         this.verified = verified;
         this.artifact = artifact;
-        this.timeline = store.open(artifact);
+        this.loans = team == null ? List.of() : team.loans();
+        this.timeline = store.open(artifact, loans);
         this.published = PublishedBytes.of(
                 trees,
                 copy -> copy.artifact().equals(artifact)
@@ -78,7 +95,55 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** Reads no kept file, so damage shows only when it is used. */
     boolean has(TreeEntry.File file) {
+        return hasHere(file) || teamHas(file.content());
+    }
+
+    boolean hasHere(TreeEntry.File file) {
         return find(file).findAny().isPresent();
+    }
+
+    Optional<TeamFiles> team() {
+        return Optional.ofNullable(team);
+    }
+
+    /** The members have what they have lent, and a whole member also has the files of the last version. */
+    private boolean teamHas(ContentId content) {
+        if (team == null) return false;
+        if (ofTeam == null) {
+            Stream<ContentId> kept = loans.stream()
+                    .flatMap(loan -> loan.records().files().stream())
+                    .map(file -> file.file().content());
+            Stream<ContentId> current = team.hasWholeMember()
+                    ? StreamSupport.stream(timeline.lastFiles().spliterator(), false)
+                            .map(TreeEntry.File::content)
+                    : Stream.empty();
+            long[] keys = Stream.concat(kept, current)
+                    .mapToLong(HeldFiles::keyOf)
+                    .sorted()
+                    .toArray();
+            ofTeam = other -> Arrays.binarySearch(keys, keyOf(other)) >= 0;
+        }
+        return ofTeam.test(content);
+    }
+
+    private static long keyOf(ContentId content) {
+        return ByteBuffer.wrap(content.root().toBytes()).getLong();
+    }
+
+    /** Fetches those of some files that only other members have. */
+    void borrow(Stream<TreeEntry.File> files, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (team == null) return;
+        List<ContentId> lacking = files.filter(file -> !hasHere(file))
+                .map(TreeEntry.File::content)
+                .distinct()
+                .toList();
+        if (!lacking.isEmpty()) team.fetch(lacking, listener);
+    }
+
+    /** Whether the working copy at a folder has a file under this path, by its record and without reading it. */
+    boolean isInPlace(Path folder, TreeEntry.File file) {
+        return checkouts().stream().anyMatch(checkout -> checkout.hasInPlace(folder, file));
     }
 
     /** Whether history has had no room for a file. */
@@ -140,7 +205,10 @@ final class HeldFiles implements LocalBytes, Closeable {
     @Override
     public Stream<FileBytes> find(TreeEntry.File file) {
         LocalBytes kept = _ -> isKept(file) ? Stream.of(FileBytes.of(timeline.fileOf(file.content()))) : Stream.empty();
-        return kept.or(this::findOutside).find(file);
+        LocalBytes borrowed = _ -> team == null
+                ? Stream.empty()
+                : file.sizeBytes() == 0 ? Stream.of((_, _) -> {}) : team.find(file.content()).stream();
+        return kept.or(borrowed).or(this::findOutside).find(file);
     }
 
     private Stream<FileBytes> findOutside(TreeEntry.File file) {
@@ -159,7 +227,8 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     @Override
     public void close() throws IOException {
-        try (timeline) {
+        try (timeline;
+                team) {
             if (checkouts != null) {
                 for (CheckoutFiles checkout : checkouts) checkout.close();
             }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.store.Spellings;
+import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
@@ -12,12 +13,14 @@ import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Pin;
 import dev.fileswarm.agent.history.store.Timeline;
+import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.push.ChainReader;
 import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -26,7 +29,9 @@ import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
+import dev.fileswarm.agent.service.history.RestorePreview;
 import dev.fileswarm.agent.service.history.Revival;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
@@ -37,14 +42,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers the commands and the page about this machine's history: it lists earlier states, restores them, and forgets them. Thread-safe.
  *
- * <p>Listing and restoring need neither the tracker nor another machine. They therefore know versions only by number, and {@code latest}
+ * <p>Listing and restoring need neither the tracker nor another machine, but they ask the members of a sync that are online. They know versions only by number, and {@code latest}
  * means the highest one here. A listing promises nothing: thinning may delete a file before it is restored, and damage shows only when
  * the file is read. The first fails with {@code not-in-history}, and the second as an integrity error.
  *
@@ -59,8 +67,14 @@ public final class History implements HistoryService {
     private final Artifacts artifacts;
     private final GuestLinkSubjects links;
     private final Reviver reviver;
+    private final Function<ArtifactId, Optional<TeamFiles>> teams;
 
-    public History(Restorer restorer, GuestLinkSubjects links, ChainReader chains) {
+    public History(
+            Restorer restorer,
+            GuestLinkSubjects links,
+            ChainReader chains,
+            Function<ArtifactId, Optional<TeamFiles>> teams) {
+        this.teams = teams;
         this.links = links;
         this.restorer = restorer;
         this.store = restorer.recorder().store();
@@ -124,20 +138,41 @@ public final class History implements HistoryService {
         boolean isNewest = reference.selector().equals(Reference.Tag.LATEST);
         if (reference.selector() instanceof Reference.Tag && !isNewest)
             throw ErrorCode.BAD_REFERENCE.exception("history knows versions by their numbers, and no tags", list);
-        return store.records(artifact).versions().stream()
-                .filter(version -> isNewest || reference.selector().equals(new Reference.Version(version.number())))
-                .findFirst()
-                .orElseThrow(() -> lacking(reference.toString(), list));
+        Predicate<ArtifactVersion> isMeant =
+                version -> isNewest || reference.selector().equals(new Reference.Version(version.number()));
+        Optional<ArtifactVersion> own =
+                store.records(artifact).versions().stream().filter(isMeant).findFirst();
+        if (own.isPresent()) return own.get();
+        try (HeldFiles held = open(artifact)) {
+            return held.records().versions().stream()
+                    .filter(isMeant)
+                    .findFirst()
+                    .orElseThrow(() -> lacking(held, reference.toString(), list));
+        }
+    }
+
+    @Override
+    public PastState findAt(Reference reference, String path, Instant time) throws AgentException, IOException {
+        try (HeldFiles held = open(nameOf(reference))) {
+            return new PastStates(held, artifacts).find(path, time);
+        }
+    }
+
+    @Override
+    public RestorePreview preview(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return run(request, excerpt -> restorer.preview(excerpt, request, listener));
     }
 
     @Override
     public List<PathRevision> revisions(Reference artifact, String path) throws AgentException, IOException {
         try (HeldFiles held = open(nameOf(artifact))) {
             for (String spelling : Spellings.of(path)) {
-                List<PathRevision> found = PathStates.of(held, spelling).revisions();
+                List<PathRevision> found = PathStates.following(held, spelling);
                 if (!found.isEmpty()) return found;
             }
             throw lacking(
+                    held,
                     TreePaths.quote(held.artifact() + "/" + path),
                     Advice.of("check the path; this machine's folders and their names: ")
                             .command("shares"));
@@ -182,13 +217,20 @@ public final class History implements HistoryService {
         return run(request, excerpt -> restorer.stream(excerpt, request, out));
     }
 
-    private FetchReport run(FetchRequest request, Restorer.Action action)
+    private <T> T run(FetchRequest request, Restorer.Action<T> action)
             throws AgentException, IOException, InterruptedException {
         if (request instanceof FetchRequest.Tree version) {
-            ArtifactVersion listed = resolve(version.tree().reference());
-            try (HeldFiles held = open(listed.artifact());
-                    Excerpt excerpt = Excerpt.of(held, version.tree())) {
-                return action.run(excerpt);
+            TreeRequest tree = version.tree();
+            Path target = RealPaths.ofNearest(request.target());
+            try (HeldFiles held = open(tree.artifact())) {
+                if (!held.records().has(tree.version(), tree.id(), VersionStep.Holding.PART))
+                    throw lacking(
+                            held,
+                            tree.reference().toString(),
+                            Advice.of("list its versions: ").command("versions --history " + tree.artifact()));
+                try (Excerpt excerpt = Excerpt.of(held, tree)) {
+                    return action.run(excerpt.fitted(target));
+                }
             }
         }
         Map.Entry<ArtifactId, KeptFile> found = find(request.content());
@@ -214,10 +256,12 @@ public final class History implements HistoryService {
     }
 
     @Override
-    public FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
+    public FetchReport restoreDeleted(
+            FolderStatus folder, List<String> paths, boolean takesRest, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         try (HeldFiles held = open(folder.artifact());
-                Excerpt excerpt = new DeletedPaths(held, folder, paths).excerpt(this::lacking)) {
+                Excerpt excerpt = new DeletedPaths(held, folder, paths)
+                        .excerpt(takesRest, (subject, advice) -> lacking(held, subject, advice))) {
             Path path = Path.of(folder.path());
             return restorer.write(
                     excerpt,
@@ -260,7 +304,13 @@ public final class History implements HistoryService {
 
     private HeldFiles open(ArtifactId artifact) throws IOException {
         restorer.recorder().recoverAbandoned();
-        return restorer.open(artifact);
+        TeamFiles team = teams.apply(artifact).orElse(null);
+        try {
+            return restorer.open(artifact, team);
+        } catch (IOException | RuntimeException e) {
+            if (team != null) team.close();
+            throw e;
+        }
     }
 
     /** Without an owner, a reference means the only artifact of that name in history, or else this peer's. */
@@ -273,6 +323,13 @@ public final class History implements HistoryService {
         return namesakes.size() == 1
                 ? namesakes.getFirst()
                 : artifacts.withOwner(reference).artifact();
+    }
+
+    private AgentException lacking(HeldFiles held, String subject, Advice advice) {
+        return held.team()
+                .map(team -> ErrorCode.NOT_IN_HISTORY.exception(
+                        "no member that is online has kept " + subject + team.limits(), advice))
+                .orElseGet(() -> lacking(subject, advice));
     }
 
     private AgentException lacking(String subject, Advice advice) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,29 +34,43 @@ record MissingFile(
         Path root = Path.of(folder.path());
         FolderStatus.Part part = folder.parts().getFirst();
         if (!part.path().isEmpty() || !Files.isDirectory(root)) return List.of();
-        PathFilter selection = PathFilter.of(part.include(), part.exclude());
+        PathFilter selection = selectionOf(folder, held);
         Predicate<TreeEntry.File> isMissing = file -> isWanted.test(file.path())
-                && selection.selects(file)
                 && Files.notExists(PathNames.current().locate(root, file.path()), LinkOption.NOFOLLOW_LINKS)
                 && held.has(file);
         Map<ContentId, Long> arrivals = findArrivals(root, held);
         Map<String, MissingFile> byPath = new TreeMap<>(TreePaths::compare);
-        for (KeptFile kept : held.records().files()) {
+        List<KeptFile> deleted = held.records().files().stream()
+                .filter(kept -> kept.reason() == KeptFile.Reason.DELETED)
+                .sorted(Comparator.comparingLong(KeptFile::timeMillis))
+                .toList();
+        for (KeptFile kept : deleted) {
             boolean isRenamed =
                     kept.version() > 0 && arrivals.getOrDefault(kept.file().content(), 0L) > kept.version();
-            if (kept.reason() == KeptFile.Reason.DELETED && !isRenamed && isMissing.test(kept.file()))
+            if (!isRenamed
+                    && (held.team().isPresent() || selection.selects(kept.file()))
+                    && isMissing.test(kept.file()))
                 byPath.put(
                         kept.path(),
                         new MissingFile(kept.file(), kept.version(), Instant.ofEpochMilli(kept.timeMillis())));
         }
         List<VersionStep> steps = held.records().steps();
         for (TreeEntry.File file : held.timeline().lastFiles()) {
-            if (isMissing.test(file))
+            if (!selection.selects(file)) byPath.remove(file.path());
+            else if (isMissing.test(file))
                 byPath.put(
                         file.path(),
                         new MissingFile(file, steps.getLast().version().number(), null));
         }
         return List.copyOf(byPath.values());
+    }
+
+    static PathFilter selectionOf(FolderStatus folder, HeldFiles held) {
+        FolderStatus.Part part = folder.parts().getFirst();
+        return held.team()
+                .filter(team -> team.folder().equals(Path.of(folder.path())))
+                .map(team -> team.selection().filter())
+                .orElseGet(() -> PathFilter.of(part.include(), part.exclude()));
     }
 
     /** For each content, the last version that has added it under a name that the folder still has. Empty files are all alike. */

@@ -61,6 +61,36 @@ final class PathStates implements Timeline.Visitor {
         return states;
     }
 
+    /** The revisions of a path, newest first. Before the version that has moved it there, they are those of its former path. */
+    static List<PathRevision> following(HeldFiles held, String path) throws IOException {
+        List<PathRevision> all = new ArrayList<>();
+        String current = path;
+        for (long before = Long.MAX_VALUE; current != null; ) {
+            PathStates states = of(held, current);
+            states.states.tailMap(before).clear();
+            current = null;
+            for (PathRevision revision : states.revisions()) {
+                if (revision.version() == null
+                        && !all.isEmpty()
+                        && revision.time().isAfter(all.getLast().time())) continue;
+                current = states.formerPathOf(revision);
+                all.add(current == null ? revision : revision.asMove());
+                if (current == null) continue;
+                before = Objects.requireNonNull(revision.version()).number();
+                break;
+            }
+        }
+        return all;
+    }
+
+    private @Nullable String formerPathOf(PathRevision revision) throws IOException {
+        if (revision.change() != Change.ADDED || revision.version() == null) return null;
+        return held.timeline().changesOf(revision.version()).stream()
+                .flatMap(changes -> FormerPaths.find(path, changes).stream())
+                .findFirst()
+                .orElse(null);
+    }
+
     @Override
     public void restart(ArtifactVersion version) {
         areAllHeld = held.hasServedCopyOf(version);

@@ -6,9 +6,11 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.AssembledTree;
 import dev.fileswarm.agent.content.tree.staging.ModeLimits;
@@ -35,6 +37,8 @@ import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.service.history.Extras;
+import dev.fileswarm.agent.service.history.RestorePreview;
 import dev.fileswarm.agent.service.history.Superseded;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.rollout.StepProgress;
@@ -44,6 +48,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,7 +85,11 @@ public final class Restorer {
     }
 
     HeldFiles open(ArtifactId artifact) throws IOException {
-        return new HeldFiles(recorder.store(), recorder.trees(), artifact, verified);
+        return open(artifact, null);
+    }
+
+    HeldFiles open(ArtifactId artifact, @Nullable TeamFiles team) throws IOException {
+        return new HeldFiles(recorder.store(), recorder.trees(), artifact, verified, team);
     }
 
     /** Whether an ordinary download may fall back on history. */
@@ -197,11 +206,11 @@ public final class Restorer {
     }
 
     /** What to do with an open excerpt. */
-    interface Action {
-        FetchReport run(Excerpt excerpt) throws AgentException, IOException, InterruptedException;
+    interface Action<T> {
+        T run(Excerpt excerpt) throws AgentException, IOException, InterruptedException;
     }
 
-    private Optional<FetchReport> ifComplete(FetchRequest.Tree request, Action action)
+    private Optional<FetchReport> ifComplete(FetchRequest.Tree request, Action<FetchReport> action)
             throws AgentException, IOException, InterruptedException {
         try (HeldFiles held = open(request.tree().artifact());
                 Excerpt excerpt = tryOpen(held, request.tree())) {
@@ -219,9 +228,11 @@ public final class Restorer {
         }
     }
 
-    FetchReport stream(Excerpt excerpt, FetchRequest request, OutputStream out) throws AgentException, IOException {
+    FetchReport stream(Excerpt excerpt, FetchRequest request, OutputStream out)
+            throws AgentException, IOException, InterruptedException {
         begin(excerpt, request);
         excerpt.requireFiles(null);
+        excerpt.borrow(null, _ -> {});
         excerpt.stream(request.fileName(), out);
         return report(request, Path.of("-"), describe(excerpt, request));
     }
@@ -236,6 +247,7 @@ public final class Restorer {
             UpdatePlan plan =
                     Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS) ? plan(excerpt, request, progress) : null;
             excerpt.requireFiles(plan);
+            excerpt.borrow(plan, listener);
             Superseded superseded = null;
             try (AssembledTree tree = assemble(excerpt, request, plan, listener)) {
                 if (plan == null) tree.place(null);
@@ -253,6 +265,42 @@ public final class Restorer {
         } catch (FileSystemException e) {
             throw StoreException.of(e, "write", request.target());
         }
+    }
+
+    /** What {@link #write} would do if it were forced. Changes nothing. */
+    RestorePreview preview(Excerpt excerpt, FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        boolean exists = Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS);
+        UpdatePlan plan = exists
+                ? plan(
+                        excerpt,
+                        request.with(request.destination().forced(), request.options()),
+                        copying(request, listener))
+                : null;
+        PathList.Builder added = new PathList.Builder();
+        PathList.Builder replaced = new PathList.Builder();
+        PathList.Builder missing = new PathList.Builder();
+        for (Iterator<TreeEntry.File> files = excerpt.written(plan).iterator(); files.hasNext(); ) {
+            TreeEntry.File file = files.next();
+            Path place = BodyRange.locate(excerpt.index(), request.target(), file);
+            if (!excerpt.held().has(excerpt.index().outer(file))) missing.add(file.path());
+            else (Files.exists(place, LinkOption.NOFOLLOW_LINKS) ? replaced : added).add(file.path());
+        }
+        FetchRequest.Tree keeping = (FetchRequest.Tree)
+                request.with(new FetchTarget(request.folderPath(), request.fileName(), false), request.options());
+        Extras extras = exists
+                ? ExtraFiles.settle(
+                                recorder,
+                                keeping,
+                                excerpt.index(),
+                                excerpt.filter(),
+                                /* isFromHistory= */ true,
+                                describe(excerpt, request),
+                                listener)
+                        .extra()
+                : null;
+        return new RestorePreview(
+                added.build(), replaced.build(), extras == null ? PathList.NONE : extras.files(), missing.build());
     }
 
     private @Nullable Superseded replace(

@@ -96,7 +96,8 @@ public record HistoryLog(
     }
 
     static Stream<Line> parse(Stream<String> text, Path file) {
-        return text.filter(line -> !line.isEmpty()).mapMulti((line, lines) -> {
+        // Records that another machine has sent end with a few control bytes.
+        return text.filter(line -> !line.trim().isEmpty()).mapMulti((line, lines) -> {
             String json = line.substring(Math.min(line.length(), CHECKSUM_CHARS + 1));
             if (!json.isEmpty() && line.startsWith(checksum(json))) lines.accept(StoredJson.parse(json, Line.class));
             else log.warn("a damaged line of {} is skipped", file);

@@ -146,6 +146,11 @@ public final class HistoryStore {
         return new Timeline(folders.of(artifact), shelvedOf(artifact));
     }
 
+    /** The same together with what other members of a sync have lent. */
+    public synchronized Timeline open(ArtifactId artifact, List<Loan> loans) throws IOException {
+        return new Timeline(folders.of(artifact), shelvedOf(artifact), loans);
+    }
+
     /** Where a content is if it was kept. */
     public Path fileOf(ArtifactId artifact, ContentId content) throws IOException {
         return new HistoryFolder(HistoryFolders.pathOf(root, artifact)).locate(content, shelvedOf(artifact));

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ public final class Timeline implements Closeable {
 
     /** The artifact's subfolders of the shelves that have some of its files. */
     private final List<Path> shelved;
+
+    /** By the positions of their versions. */
+    private final Map<Integer, Path> lentIndexes = new HashMap<>();
 
     /** The last version's index, which is opened at once because the next push deletes it. Null if it is damaged. */
     private final @Nullable TreeIndex head;
@@ -54,9 +59,20 @@ public final class Timeline implements Closeable {
     }
 
     Timeline(HistoryFolder folder, List<Path> shelved) throws IOException {
+        this(folder, shelved, List.of());
+    }
+
+    /** The lent versions come first, so that a walk meets this machine's own record of a version before any other. */
+    Timeline(HistoryFolder folder, List<Path> shelved, List<Loan> loans) throws IOException {
         this.shelved = shelved;
         this.folder = folder;
-        this.records = folder.records();
+        HistoryLog all = HistoryLog.EMPTY;
+        for (Loan loan : loans) {
+            all = all.plus(loan.records());
+            lentIndexes.put(all.steps().size() - 1, loan.index());
+        }
+        HistoryLog own = folder.records();
+        this.records = loans.isEmpty() ? own : own.artifact() == null ? all : all.plus(own);
         this.head = records.steps().isEmpty() ? null : openIndex(records.steps().size() - 1);
     }
 
@@ -80,6 +96,11 @@ public final class Timeline implements Closeable {
     /** The files of the last version. */
     public Iterable<TreeEntry.File> lastFiles() {
         return head == null ? List.of() : head.files();
+    }
+
+    /** The entry that the last version has at a path. */
+    public Optional<TreeEntry> findLast(String path) {
+        return head == null ? Optional.empty() : head.find(path);
     }
 
     /** Visits the versions, except those that damage has cut off. */
@@ -144,6 +165,70 @@ public final class Timeline implements Closeable {
             if (!tree.isChange()) return TreeIndex.idOf(target).equals(tree);
             IndexSeal.seal(tree, target);
             return isUnbroken;
+        }
+    }
+
+    /** The step at a position, with its way back to the one before even if history has an index in place of that. Empty after damage. */
+    Optional<VersionStep> linked(int position) throws IOException {
+        VersionStep step = step(position);
+        if (step.leadsTo(step(position - 1))) return Optional.of(step);
+        return changesAt(position)
+                .map(changes -> new VersionStep(
+                        step.version(),
+                        step.holding(),
+                        step.clockMillis(),
+                        0,
+                        step(position - 1).version().tree(),
+                        changes.stream()
+                                .collect(Collectors.toMap(
+                                        pair -> pair.any().path(), pair -> EntryText.of(pair.former())))));
+    }
+
+    /** How a version differs from the one that a member had before it, for each member that has had one. */
+    public List<List<EntryPair>> changesOf(ArtifactVersion version) throws IOException {
+        List<List<EntryPair>> all = new ArrayList<>();
+        for (int position = records.steps().size() - 1; position > 0; position--) {
+            if (step(position).version().tree().equals(version.tree())
+                    && step(position - 1).version().number() < version.number())
+                changesAt(position).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    private Optional<List<EntryPair>> changesAt(int position) throws IOException {
+        if (step(position).leadsTo(step(position - 1))) return undoneAt(position);
+        Path file = Files.createTempFile("fileswarm-history", "");
+        try (TreeIndex former = records.isAnchor(position - 1) ? openIndex(position - 1) : null) {
+            if (former == null || !writeIndex(step(position).version().tree(), "", file)) return Optional.empty();
+            try (TreeIndex next = TreeIndex.open(file)) {
+                return Optional.of(
+                        StreamSupport.stream(next.changesSince(former).spliterator(), false)
+                                .toList());
+            }
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Looks only at the paths that the step has changed. */
+    private Optional<List<EntryPair>> undoneAt(int position) throws IOException {
+        Map<String, String> undo = step(position).undo();
+        Map<String, String> later = new HashMap<>();
+        int anchor = position;
+        for (; !records.isAnchor(anchor); anchor++)
+            step(anchor + 1).undo().forEach((path, text) -> {
+                if (undo.containsKey(path)) later.putIfAbsent(path, text);
+            });
+        try (TreeIndex index = openIndex(anchor)) {
+            if (index == null) return Optional.empty();
+            List<EntryPair> changes = new ArrayList<>();
+            undo.forEach((path, text) -> {
+                TreeEntry former = EntryText.parse(path, text);
+                String nextText = later.get(path);
+                TreeEntry next = nextText == null ? index.find(path).orElse(null) : EntryText.parse(path, nextText);
+                if (former != null || next != null) changes.add(new EntryPair(former, next));
+            });
+            return Optional.of(changes);
         }
     }
 
@@ -226,7 +311,8 @@ public final class Timeline implements Closeable {
 
     private @Nullable TreeIndex openIndex(int position) {
         try {
-            return TreeIndex.open(folder.fileOf(step(position).version().tree().toString()));
+            return TreeIndex.open(lentIndexes.getOrDefault(
+                    position, folder.fileOf(step(position).version().tree().toString())));
         } catch (IOException e) {
             return null; // callers report the versions that depend on it
         }

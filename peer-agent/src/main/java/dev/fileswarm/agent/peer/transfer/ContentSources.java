@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -15,7 +16,7 @@ public interface ContentSources {
     ContentSource find(ContentId content, Scope scope);
 
     /** The files that are held under an artifact's id; empty unless the scope may read them. */
-    default Optional<FilesById> filesOf(ContentId artifact, Scope scope) {
+    default Optional<FilesById> filesOf(ContentId artifact, Scope scope, @Nullable PeerKey reader) {
         return Optional.empty();
     }
 }

@@ -48,6 +48,7 @@ final class FilesAnswer {
         buffer.clear().limit(blocks * ChunkLayout.BLOCK_BYTES);
         while (buffer.hasRemaining() && !hasEnded) {
             if (part != null) continuePart(part, buffer);
+            else if (nextFile == 0 && asked.kind() == FilesRequest.Kind.HISTORY) beginHistory(files.history(), buffer);
             else if (nextFile < asked.files().size())
                 begin(files.find(asked.files().get(nextFile++)), buffer);
             else hasEnded = true;
@@ -63,13 +64,20 @@ final class FilesAnswer {
         if (found.isEmpty()) return;
         FilesById.File file = found.get();
         switch (asked.kind()) {
-            case LIST -> {}
+            case LIST, HISTORY -> {}
             case BYTES -> begin(file::read, file.content().sizeBytes());
-            case CUTS -> {
-                Path list = file.cutList();
-                begin((into, offset) -> read(list, into, offset), Files.size(list));
-            }
+            case CUTS -> begin(file.cutList());
         }
+    }
+
+    private void beginHistory(Optional<Path> records, ByteBuffer buffer) throws IOException {
+        nextFile++;
+        buffer.put(records.isPresent() ? YES : NO);
+        if (records.isPresent()) begin(records.get());
+    }
+
+    private void begin(Path file) throws IOException {
+        begin((into, offset) -> read(file, into, offset), Files.size(file));
     }
 
     private void begin(Part next, long sizeBytes) {

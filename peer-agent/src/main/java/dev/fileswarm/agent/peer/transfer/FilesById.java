@@ -25,6 +25,15 @@ public interface FilesById {
 
     Optional<File> find(ContentId file);
 
+    /**
+     * The file with the records of the history that this peer may have; empty if it may have none.
+     *
+     * @throws FileInDoubtException while it is being written
+     */
+    default Optional<Path> history() throws IOException {
+        return Optional.empty();
+    }
+
     /** A peer has got wrong bytes for one of the small files. */
     void doubted();
 }

@@ -69,7 +69,7 @@ final class LinkGrants {
     }
 
     Access accessTo(ContentId content) {
-        return new Access(scopeOf(content), artifactsByFile.get(content));
+        return new Access(scopeOf(content), artifactsByFile.get(content), remoteKey);
     }
 
     void forget(ContentId content) {

@@ -67,7 +67,7 @@ final class Uploads {
     /** Null if the peer may read nothing of the content. A file by id is whole, and so better than a download of it. */
     ContentSource source(ContentId content, Access access) {
         return Optional.ofNullable(access.artifact())
-                .flatMap(artifact -> sources.filesOf(artifact, access.scope()))
+                .flatMap(artifact -> sources.filesOf(artifact, access.scope(), access.reader()))
                 .<ContentSource>flatMap(files -> files.find(content))
                 .orElseGet(() -> sources.find(content, access.scope()));
     }
@@ -95,7 +95,8 @@ final class Uploads {
             throws InterruptedException {
         if (isBlocked.test(peer)) return refuse(job, RefuseReason.BLOCKED, "blocked here");
         FilesById files = job instanceof ServeJob.OfFiles
-                ? sources.filesOf(job.content(), access.scope()).orElse(null)
+                ? sources.filesOf(job.content(), access.scope(), access.reader())
+                        .orElse(null)
                 : null;
         ContentSource source = job instanceof ServeJob.OfFiles ? null : source(job.content(), access);
         if (source == null && files == null) return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
@@ -140,7 +141,7 @@ final class Uploads {
         log.info("{} reported corrupt data in {}", peer, content.shortForm());
         ContentSource source = source(content, access);
         if (source != null) source.doubted();
-        sources.filesOf(content, access.scope()).ifPresent(FilesById::doubted);
+        sources.filesOf(content, access.scope(), access.reader()).ifPresent(FilesById::doubted);
     }
 
     private Answer blocks(ServeJob.OfBlocks job, ContentSource source, ByteBuffer buffer, int frameBytes)

@@ -21,6 +21,8 @@ public record FilesRequest(int request, Route route, ContentId artifact, Kind ki
     /** A larger file is fetched as a content of its own. */
     public static final int MAX_FILE_BYTES = 8 << 20;
 
+    public static final int MAX_HISTORY_BYTES = 32 << 20;
+
     static final int ID_BYTES = Digest.BYTES + Long.BYTES;
 
     private static final long MAX_TOTAL_BYTES = 2L * MAX_FILE_BYTES;
@@ -32,13 +34,16 @@ public record FilesRequest(int request, Route route, ContentId artifact, Kind ki
         /** The bytes of a held file, and then a byte that is 0 if the file has changed meanwhile, and otherwise 1. */
         BYTES,
         /** The cut list of the only file. */
-        CUTS
+        CUTS,
+
+        /** The records of the history that the asking machine may have. The only file is the artifact's own id. */
+        HISTORY
     }
 
     public FilesRequest {
         files = List.copyOf(files);
         Check.range("route", route.id(), 0, Long.MAX_VALUE);
-        Check.range("count", files.size(), 1, kind == Kind.CUTS ? 1 : MAX_FILES);
+        Check.range("count", files.size(), 1, kind == Kind.CUTS || kind == Kind.HISTORY ? 1 : MAX_FILES);
         if (kind == Kind.BYTES) {
             files.forEach(file -> Check.range("size", file.sizeBytes(), 1, MAX_FILE_BYTES));
             Check.range("total size", totalBytes(files), 1, MAX_TOTAL_BYTES);
@@ -50,6 +55,7 @@ public record FilesRequest(int request, Route route, ContentId artifact, Kind ki
         long dataBytes = switch (kind) {
             case LIST -> 0;
             case BYTES -> totalBytes(files);
+            case HISTORY -> MAX_HISTORY_BYTES;
             case CUTS -> totalBytes(files) / 200 + 100; // a piece of 4 KiB takes 10 bytes
         };
         return (int) Math.min(1 << 30, (dataBytes + 2L * files.size()) / ChunkLayout.BLOCK_BYTES + 1);

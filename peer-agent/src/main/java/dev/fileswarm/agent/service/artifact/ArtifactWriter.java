@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param key the key that the owner listed, in base64url
  * @param lastNumber the last version number that a removed writer may have signed; null for a current writer
  * @param lastCounter the same for tag counters
+ * @param firstNumber the oldest version of a sync whose former files it may fetch from the members; null for all
  */
 @NullMarked
 public record ArtifactWriter(
         String name,
         String key,
         @Nullable Long lastNumber,
-        @Nullable Long lastCounter) {
+        @Nullable Long lastCounter,
+        @Nullable Long firstNumber) {
     public boolean removed() {
         return lastNumber != null;
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.event.NotPrinted;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
@@ -55,7 +56,10 @@ public record WatchStatus(
         /** All is pushed except for unfinished files, or a sync waits for a source, the tracker or an open file. */
         WAITING,
         /** The user has to act. Until then, a watch pushes nothing. A sync still moves the paths that the problem does not concern. */
-        HELD;
+        HELD,
+
+        /** The user has paused a sync. */
+        PAUSED;
 
         @JsonValue
         @Override
@@ -96,14 +100,25 @@ public record WatchStatus(
      * @param arriving the first of the files that are on their way to this machine
      * @param heldDeletions how many files were deleted here, and wait for a confirmation
      * @param heldIncomingDeletions the same for those that a version deletes
+     * @param published the last version by which this machine has added bytes; 0 for none
+     * @param selection the paths that this machine takes
+     * @param isNarrowing whether it has other files, which stay until a member with the whole folder has them
+     * @param mayWrite whether it is a reader that the owner has made a writer
+     * @param newOwnerKey the fingerprint of the owner's key, if that has changed and the user has yet to accept it
      */
     public record Unshared(
             Delivery delivery,
             List<String> arriving,
             List<Waiting> waiting,
             long heldDeletions,
-            long heldIncomingDeletions) {
-        public static final Unshared NOTHING = new Unshared(Delivery.DONE, List.of(), List.of(), 0, 0);
+            long heldIncomingDeletions,
+            long published,
+            PathSelection selection,
+            boolean isNarrowing,
+            boolean mayWrite,
+            @Nullable String newOwnerKey) {
+        public static final Unshared NOTHING =
+                new Unshared(Delivery.DONE, List.of(), List.of(), 0, 0, 0, PathSelection.ALL, false, false, null);
     }
 
     /** The state in a user's words, such as {@code up to date} or {@code receiving v7}. The problem says why a folder waits or has stopped. */
@@ -113,13 +128,14 @@ public record WatchStatus(
         return switch (state) {
             case CURRENT ->
                 switch (unshared.delivery) {
-                    case DONE -> "up to date";
+                    case DONE -> unshared.selection.hasPatterns() ? "up to date in its part" : "up to date";
                     case SENDING -> "sending";
                     case ALONE -> "only here";
                     case LOCAL -> "up to date, with edits that stay here";
                 };
             case PENDING -> behind == null ? "checking" : "receiving v" + behind;
             case WAITING -> "waiting";
+            case PAUSED -> "paused";
             case HELD -> sync == null ? "stopped" : "needs you";
         };
     }
@@ -130,6 +146,15 @@ public record WatchStatus(
                 unshared);
     }
 
+    public Reference target() {
+        return artifact.at(new Reference.Tag(tag));
+    }
+
+    /** Whether this machine has published changes that no other member is known to have. */
+    public boolean hasUnsent() {
+        return unshared.delivery == Delivery.SENDING || unshared.delivery == Delivery.ALONE;
+    }
+
     /** Whether a plain watch holds because another machine has pushed a version. That hold is not an error. */
     @JsonIgnore
     public boolean isOvertaken() {
@@ -138,7 +163,7 @@ public record WatchStatus(
 
     /** Such as {@code watching /home/anna/docs for anna/docs: current at v7}. */
     public String summary() {
-        Reference target = artifact.latest().withSelector(new Reference.Tag(tag));
+        Reference target = target();
         if (sync == null) return "watching " + path + " for " + target + ": " + state + " at v" + version;
         return (sync == SyncRole.READER ? "receiving " + target + " in " + path : "syncing " + path + " with " + target)
                 + ": " + activity() + " ("

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.error;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException.Kind;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,7 @@ public enum ErrorCode {
     UNSAFE_LINK(Kind.INTEGRITY, "The artifact has a link that leaves it"),
     NO_SUCH_CHUNK(Kind.NOT_FOUND, "No such chunk"),
     NOT_IN_HISTORY(Kind.NOT_FOUND, "The history of this machine lacks the version or file"),
+    INCOMPLETE_HISTORY(Kind.NOT_FOUND, "History has only some of the deleted files of a folder"),
     HISTORY_IN_THE_WAY(
             Kind.FAILED,
             "A download needs the room of files that [history](history.md#room-for-downloads) has kept in the past day"),
@@ -274,6 +276,15 @@ public enum ErrorCode {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** What a code means in general, or else the code itself. */
+    public static String describe(String code) {
+        return Stream.of(values())
+                .filter(error -> error.text().equals(code))
+                .map(error -> error.meaning.substring(0, 1).toLowerCase(Locale.ROOT) + error.meaning.substring(1))
+                .findFirst()
+                .orElse(code);
     }
 
     String meaning() {

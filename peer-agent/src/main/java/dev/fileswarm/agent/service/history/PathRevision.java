@@ -25,12 +25,21 @@ public record PathRevision(
         long size,
         boolean restorable,
         boolean outOfRoom) {
+    public PathRevision asMove() {
+        return new PathRevision(
+                path, Change.MOVED, version, skippedFrom, time, content, files, size, restorable, outOfRoom);
+    }
+
     /** How a state has come about. */
     public enum Change {
         /** History does not reach further back. */
         PRESENT,
         ADDED,
         CHANGED,
+
+        /** The earlier revisions have its former path. */
+        MOVED,
+
         REMOVED,
         /** An edit that an update or a restore has overwritten. */
         DISCARDED,

@@ -1,13 +1,18 @@
 package dev.fileswarm.agent.service.subscription;
 
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The patterns of {@code --include} and {@code --exclude}. A malformed one is refused with an {@link IllegalArgumentException}. */
 @NullMarked
 public record PathSelection(List<String> include, List<String> exclude) {
     public static final PathSelection ALL = new PathSelection(List.of(), List.of());
+
+    private static final String NEGATION = "!";
 
     /** JSON may omit an empty list. */
     public PathSelection {
@@ -22,5 +27,54 @@ public record PathSelection(List<String> include, List<String> exclude) {
 
     public PathFilter filter() {
         return PathFilter.of(include, exclude);
+    }
+
+    /** Returns the pattern that matches exactly this path of a tree, whatever characters it has. */
+    public static String patternOf(String path) {
+        return "/" + path.replaceAll("[\\\\*?\\[\\] ]", "\\\\$0");
+    }
+
+    /** The same with a path taken or left out, whatever the patterns have said of single paths in it. The root is the empty path. */
+    public PathSelection with(String path, boolean isFolder, boolean isTaken) {
+        if (path.isEmpty()) return isTaken ? ALL : new PathSelection(List.of(), List.of("/*"));
+        String pattern = patternOf(path);
+        List<String> taken = new ArrayList<>(include);
+        List<String> left = new ArrayList<>(exclude);
+        left.removeIf(other -> !isName(other) && restAfter(path, other).isPresent());
+        if (isTaken && !taken.isEmpty() && !PathFilter.of(taken, List.of()).selects(path, isFolder)) taken.add(pattern);
+        if (isTaken != PathFilter.of(List.of(), left).selects(path, isFolder))
+            left.add(isTaken ? NEGATION + pattern : pattern);
+        return new PathSelection(taken, left);
+    }
+
+    /** The same after a move: each pattern that names the source, or a path in it, also applies at the target. */
+    public PathSelection following(String from, String to) {
+        return new PathSelection(following(include, from, to), following(exclude, from, to));
+    }
+
+    private static List<String> following(List<String> patterns, String from, String to) {
+        List<String> all = new ArrayList<>();
+        for (String pattern : patterns) {
+            all.add(pattern);
+            restAfter(from, pattern)
+                    .map(rest -> (pattern.startsWith(NEGATION) ? NEGATION : "") + patternOf(to) + rest)
+                    .filter(moved -> !patterns.contains(moved) && !all.contains(moved))
+                    .ifPresent(all::add);
+        }
+        return all;
+    }
+
+    /** What follows a path in a pattern that begins with it, or that is its name. Empty for any other pattern. */
+    private static Optional<String> restAfter(String path, String pattern) {
+        String body = pattern.replaceFirst("^!", "").replace("\\ ", " ");
+        String named = patternOf(path).replace("\\ ", " ");
+        String start = isName(body) ? TreePaths.name(named) : named.substring(1);
+        String relative = body.replaceFirst("^\\.?/", "");
+        return TreePaths.isWithin(relative, start) ? Optional.of(relative.substring(start.length())) : Optional.empty();
+    }
+
+    /** Whether a pattern matches in any folder. */
+    private static boolean isName(String pattern) {
+        return !pattern.replaceFirst("/$", "").contains("/");
     }
 }

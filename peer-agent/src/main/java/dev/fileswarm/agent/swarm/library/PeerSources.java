@@ -11,10 +11,12 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,8 +42,12 @@ public final class PeerSources implements ContentSources {
     }
 
     @Override
-    public Optional<FilesById> filesOf(ContentId artifact, Scope scope) {
-        List<FileSource> sources = library.filesForPeer(artifact, scope);
+    public Optional<FilesById> filesOf(ContentId artifact, Scope scope, @Nullable PeerKey reader) {
+        List<FileSource> sources = new ArrayList<>(library.filesForPeer(artifact, scope));
+        if (reader != null)
+            sources.addAll(sources.stream()
+                    .flatMap(source -> source.formerFor(reader).stream())
+                    .toList());
         return sources.isEmpty() ? Optional.empty() : Optional.of(new OfArtifact(artifact, sources));
     }
 
@@ -60,6 +66,14 @@ public final class PeerSources implements ContentSources {
             for (FileSource source : sources) {
                 FileBytes bytes = source.find(file).orElse(null);
                 if (bytes != null && isTrusted(file, bytes)) return Optional.of(new WholeFile(file, bytes, hashes));
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Path> history() throws IOException {
+            for (FileSource source : sources) {
+                if (source instanceof FileSource.Former former) return former.records();
             }
             return Optional.empty();
         }

@@ -313,7 +313,21 @@ public final class DiskFolder implements Folder {
 
     @Override
     public List<Outcome> place(List<Placement> placements) throws IOException, InterruptedException {
-        List<Outcome> outcomes = new Placer(this, parts, placements).run(parts.owner.terms());
+        return place(placements, parts.owner.terms());
+    }
+
+    @Override
+    public List<Outcome> release(List<Placement> removals) throws IOException, InterruptedException {
+        Journal.Terms usual = parts.owner.terms();
+        return place(
+                removals,
+                new Journal.Terms(
+                        null, usual.version(), usual.isPrivate(), usual.force(), usual.label(), usual.sharesCopies()));
+    }
+
+    private List<Outcome> place(List<Placement> placements, Journal.Terms terms)
+            throws IOException, InterruptedException {
+        List<Outcome> outcomes = new Placer(this, parts, placements).run(terms);
         rules.forget();
         parts.owner.placed(IntStream.range(0, placements.size())
                 .filter(number -> outcomes.get(number) instanceof Outcome.Done)

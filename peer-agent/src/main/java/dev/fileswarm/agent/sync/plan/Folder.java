@@ -34,6 +34,9 @@ public interface Folder {
      */
     List<Outcome> place(List<Placement> placements) throws IOException, InterruptedException;
 
+    /** Removes paths like {@link #place}, but history does not get them, since another member has them. */
+    List<Outcome> release(List<Placement> removals) throws IOException, InterruptedException;
+
     /** Renames durably, to a path that is free. */
     Outcome rename(PathRow from, String to) throws IOException;
 

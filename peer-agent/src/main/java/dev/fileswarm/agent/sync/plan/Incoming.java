@@ -51,8 +51,11 @@ final class Incoming implements Tag.Reader {
 
         // After a crash, a rename is recognised by the bases before it.
         if (!isOwn && !moveSources.isEmpty()) table.commit(/* isDurable= */ false);
-        for (Moves.Move move : Moves.Move.in(edits))
+        for (Moves.Move move : Moves.Move.in(edits)) {
+            table.update(
+                    state -> state.selecting(state.selection().following(move.from(), move.to()), state.isNarrowing()));
             move(move, byPath, version.id().number(), isOwn);
+        }
         for (int at = 0; at < edits.size(); at++) {
             Edit edit = edits.get(at);
             PathRow row = table.get(edit.path()).withHead(heads.get(at));

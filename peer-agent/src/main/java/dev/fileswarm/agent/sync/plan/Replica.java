@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync.plan;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.chain.Annex;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.table.Base;
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  *   <li>A path delays only itself, and a machine that is offline delays only its own files.
  *   <li>A restore of the tracker, the table or the folder deletes and reverts nothing.
  *   <li>A large deletion spreads only if a person confirms it.
+ *   <li>A member that takes a part deletes nothing for lacking it, and gives up only files that another member keeps.
  *   <li>Ignored files and a reader's edits stay on their machine.
  * </ul>
  *
@@ -109,6 +111,49 @@ public final class Replica {
     public void delivered(ChainPosition.Parent version) {
         if (table.knows(Annex.Mark.of(version)))
             table.update(state -> state.deliveredThrough(Math.max(state.delivered(), version.number())));
+    }
+
+    /** Changes which paths this machine takes. Those that it no longer takes stay until {@link #narrow}. */
+    public void select(PathSelection next) {
+        // A file that was deleted outside the former selection must not become a deletion for everyone.
+        table.below("")
+                .filter(row -> row.base().exists() && !row.head().isFolder() && !table.selects(row))
+                .forEach(row -> {
+                    scanner.look(row.path(), /* isDeep= */ false);
+                    if (!table.get(row.path()).disk().exists())
+                        table.put(table.get(row.path()).with(Base.NONE));
+                });
+        table.update(state -> state.selecting(next, /* narrows= */ next.hasPatterns() && table.countFiles() > 0));
+        retry(Obstacle.Reason.UNSELECTED);
+        table.below("")
+                .filter(row -> row.waiting() != null && !table.selects(row))
+                .forEach(row -> table.makeDue(row.path()));
+        table.commit(/* isDurable= */ true);
+    }
+
+    /**
+     * Removes the files outside the selection that a version has. The caller has withdrawn its own claim to keep the whole folder, and has
+     * then found a member that keeps all of that version. So two members that narrow at once never rely on each other.
+     */
+    public void narrow(ChainPosition.Parent kept) throws IOException, InterruptedException {
+        if (!table.state().isNarrowing() || hasWork() || isRestored() || !table.knows(Annex.Mark.of(kept))) return;
+        delivered(kept);
+        boolean isDone = new Narrowing(table, member.folder()).run(kept.number());
+        table.update(state -> state.selecting(state.selection(), /* narrows= */ !isDone));
+        table.commit(/* isDurable= */ false);
+    }
+
+    /** Whether the disk has every file of the head, and is meant to keep them. */
+    public boolean keepsAll() {
+        return !table.state().selection().hasPatterns()
+                && table.hasAll()
+                && !hasWork()
+                && Stream.of(
+                                Obstacle.Reason.STAYS_LOCAL,
+                                Obstacle.Reason.HELD_DELETION,
+                                Obstacle.Reason.UNPUBLISHED,
+                                Obstacle.Reason.UNREADABLE)
+                        .allMatch(reason -> table.count(reason) == 0);
     }
 
     /** Lets the held deletions go ahead. */

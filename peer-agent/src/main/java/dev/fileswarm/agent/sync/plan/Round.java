@@ -134,7 +134,8 @@ final class Round {
                 case READ -> read(row);
                 case WAIT -> awaitObstacle(row);
                 case SEND -> {
-                    if (hasSurvivors(row)) taken.add(row.path());
+                    if (isGivenUp(row)) giveUp(row);
+                    else if (hasSurvivors(row)) taken.add(row.path());
                     else sent.add(row);
                 }
                 case TAKE, CONFLICT -> taken.add(row.path());
@@ -162,6 +163,43 @@ final class Round {
             table.park(row.path(), row.disk().obstacle());
     }
 
+    /** Whether the user has deleted a file outside the selection. That removes only this machine's copy. */
+    private boolean isGivenUp(PathRow row) {
+        return !row.disk().exists() && !row.head().isFolder() && !table.selects(row);
+    }
+
+    /** The others would wait for ever for an entry that only this machine has had. */
+    private void giveUp(PathRow row) {
+        Base base = row.base();
+        if (role == Replica.Role.READER || !table.state().isUnsent(base)) leaveAbsent(row);
+        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
+        else if (!reverts.set(row, Objects.requireNonNull(base.unsent()).fallback()) && !reverts.isFull())
+            leaveAbsent(row);
+    }
+
+    private void leaveAbsent(PathRow row) {
+        table.put(row.with(Base.NONE).with(PathRow.Hold.NONE));
+        park(row, Obstacle.Reason.UNSELECTED);
+    }
+
+    /** A file outside the selection is still fetched if this machine may have its only copy, under a path that it is about to lose. */
+    private boolean staysAbsent(PathRow row) {
+        if (row.disk().exists() || table.selects(row)) return false;
+        return !(row.head().entry() instanceof PathEntry.File file)
+                || table.holding(file.content())
+                        .allMatch(other -> other.head().has(other.disk().entry()));
+    }
+
+    /** The folders above a selected path need not be selected themselves. */
+    private void placeFoldersAbove(PathRow row) {
+        for (PathRow above : table.above(row.path())) {
+            if (willBeFolder(above)) continue;
+            if (above.disk().exists() || above.base().exists() || !above.head().isFolder() || table.selects(above))
+                return;
+            place(above);
+        }
+    }
+
     /** Whether the user has deleted or replaced a folder in which a colleague has changed something. */
     private boolean hasSurvivors(PathRow row) {
         return row.head().isFolder()
@@ -178,7 +216,11 @@ final class Round {
                 .map(row -> new Edit(row.path(), row.head().entry(), row.disk().entry()))
                 .toList();
         TableState state = table.state();
-        long files = Objects.requireNonNull(state.head()).files();
+        // A member with a selection has emptied its folder when it has deleted the files that it had.
+        long files = state.selection().hasPatterns()
+                ? table.countFiles()
+                        - edits.stream().mapToLong(Edit::addedFiles).sum()
+                : Objects.requireNonNull(state.head()).files();
         if (table.count(Obstacle.Reason.HELD_DELETION) == 0
                 && !state.sent()
                         .isExceededBy(
@@ -207,6 +249,11 @@ final class Round {
         boolean isConflict = row.disk().exists() && step != Planner.Step.TAKE;
         if (step == Planner.Step.NONE || row.disk().obstacle() != null)
             return; // a folder above it has got a conflict name
+        if (staysAbsent(row)) {
+            leaveAbsent(row);
+            return;
+        }
+        if (!isRemoval(row)) placeFoldersAbove(row);
         if (!table.above(row.path()).stream().allMatch(this::willBeFolder)) {
             park(row, Obstacle.Reason.DEPENDS);
         } else if (row.hold() == PathRow.Hold.HELD

@@ -5,7 +5,6 @@ import dev.fileswarm.agent.download.byid.FileOrigin;
 import dev.fileswarm.agent.download.transfer.Transfers;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
-import dev.fileswarm.agent.swarm.download.engine.SourcesUnavailableException;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.FileHold;
 import dev.fileswarm.agent.swarm.library.FileSource;
@@ -69,15 +68,6 @@ public final class Serving implements AutoCloseable {
                     .library()
                     .serve(new Hold(new Marker.OfVersion(version.body()), Hold.Reason.SYNC, version.scope(), artifact));
             marked = version.body();
-        }
-    }
-
-    /** Whether the tracker knows of another machine that has files of the artifact. */
-    public boolean hasOtherHolders() throws InterruptedException {
-        try {
-            return origin != null && !transfers.holders(origin.detour()).isEmpty();
-        } catch (SourcesUnavailableException e) {
-            return false;
         }
     }
 

@@ -3,10 +3,9 @@ package dev.fileswarm.agent.sync.remote;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.LeftFile;
-import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.download.byid.FileFetch;
-import dev.fileswarm.agent.download.byid.WantedFile;
+import dev.fileswarm.agent.download.byid.PlainFile;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.RecentFiles;
 import dev.fileswarm.agent.platform.files.FileAccess;
@@ -18,8 +17,6 @@ import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.agent.sync.plan.Sources;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -254,33 +251,9 @@ public final class SyncFetches implements AutoCloseable {
     }
 
     private void fetchSmall(List<ContentId> contents, FileFetch fetch) throws IOException, InterruptedException {
-        fetch.tryFetch(contents.stream().map(content -> new WantedFile() {
-            @Override
-            public ContentId id() {
-                return content;
-            }
-
-            @Override
-            public Writer open() throws IOException {
-                SteadyFile file = SteadyFile.openOrCreate(staging.fileOf(content), PLAIN);
-                return new Writer() {
-                    @Override
-                    public void write(ByteBuffer bytes, long offset) throws IOException {
-                        file.write(bytes, offset);
-                    }
-
-                    @Override
-                    public void close() throws IOException {
-                        file.close();
-                    }
-                };
-            }
-
-            @Override
-            public void arrived() {
-                end(content, Sources.Supply.READY);
-            }
-        }));
+        fetch.tryFetch(contents.stream()
+                .map(content ->
+                        new PlainFile(content, staging.fileOf(content), () -> end(content, Sources.Supply.READY))));
     }
 
     private void fetchLarge(ContentId content, FileFetch fetch)

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.store.RecordFolder;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.artifact.SyncRole;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,9 @@ public final class SyncMigration {
                             first.sync.role,
                             first.last.mounts,
                             /* adopts= */ true,
-                            first.sync.recent));
+                            first.sync.recent,
+                            PathSelection.ALL,
+                            /* isPaused= */ false));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.artifact.SyncRole;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * @param mounts the mount points above and in the folder. A disk that is not mounted must not pass for deleted files
  * @param adopts whether the table has yet to take its bases from the folder's working copy
  * @param recent newest first
+ * @param selection the one that a new table begins with. It follows the table's
  */
 @NullMarked
 public record SyncRecord(
@@ -30,7 +32,9 @@ public record SyncRecord(
         SyncRole role,
         List<String> mounts,
         boolean adopts,
-        List<SyncChange> recent) {
+        List<SyncChange> recent,
+        PathSelection selection,
+        boolean isPaused) {
     public static final int FORMAT = 2;
 
     private static final int MAX_RECENT = 10;
@@ -40,6 +44,7 @@ public record SyncRecord(
         Objects.requireNonNull(artifact);
         Objects.requireNonNull(tag);
         Objects.requireNonNull(role);
+        Objects.requireNonNull(selection);
         mounts = List.copyOf(mounts);
         recent = List.copyOf(recent);
     }
@@ -69,17 +74,26 @@ public record SyncRecord(
     }
 
     public SyncRecord as(SyncRole next) {
-        return new SyncRecord(format, path, artifact, tag, next, mounts, adopts, recent);
+        return new SyncRecord(format, path, artifact, tag, next, mounts, adopts, recent, selection, isPaused);
     }
 
     public SyncRecord withMount(String mount) {
         List<String> all =
                 Stream.concat(mounts.stream(), Stream.of(mount)).distinct().toList();
-        return new SyncRecord(format, path, artifact, tag, role, all, adopts, recent);
+        return new SyncRecord(format, path, artifact, tag, role, all, adopts, recent, selection, isPaused);
+    }
+
+    public SyncRecord selecting(PathSelection next) {
+        return new SyncRecord(format, path, artifact, tag, role, mounts, adopts, recent, next, isPaused);
+    }
+
+    public SyncRecord paused(boolean next) {
+        return new SyncRecord(format, path, artifact, tag, role, mounts, adopts, recent, selection, next);
     }
 
     public SyncRecord adopted() {
-        return new SyncRecord(format, path, artifact, tag, role, mounts, /* adopts= */ false, recent);
+        return new SyncRecord(
+                format, path, artifact, tag, role, mounts, /* adopts= */ false, recent, selection, isPaused);
     }
 
     /** Ignores a change that concerns only folders. */
@@ -88,6 +102,6 @@ public record SyncRecord(
         List<SyncChange> latest = Stream.concat(Stream.of(change), recent.stream())
                 .limit(MAX_RECENT)
                 .toList();
-        return new SyncRecord(format, path, artifact, tag, role, mounts, adopts, latest);
+        return new SyncRecord(format, path, artifact, tag, role, mounts, adopts, latest, selection, isPaused);
     }
 }

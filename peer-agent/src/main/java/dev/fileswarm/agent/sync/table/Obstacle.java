@@ -41,6 +41,9 @@ public record Obstacle(Reason reason, String detail) {
         /** The same for a version that no sync has checked. */
         HELD_INCOMING_DELETION,
 
+        /** It lies outside the selection, so it is not fetched. */
+        UNSELECTED,
+
         FETCHING,
         NO_SOURCE,
         NO_ROOM,

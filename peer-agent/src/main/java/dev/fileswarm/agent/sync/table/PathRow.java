@@ -86,6 +86,7 @@ public record PathRow(
         return head.entry() instanceof PathEntry.File file
                         && !disk.has(file)
                         && !base.revision().has(file)
+                        && (waiting == null || waiting.reason() != Obstacle.Reason.UNSELECTED)
                 ? file
                 : null;
     }

@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.sync.table;
 
 import dev.fileswarm.agent.content.tree.ConflictNames;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.chain.Annex;
 import dev.fileswarm.agent.content.tree.displaced.Expectation;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.files.FileIdentity;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.chain.TreeState;
@@ -58,11 +61,13 @@ public final class PathTable implements TreeState {
 
     private final Storage storage;
     private volatile TableState state;
+    private PathFilter filter;
     private int uncommittedRows;
 
     public PathTable(Storage storage) {
         this.storage = storage;
         this.state = storage.state();
+        this.filter = state.selection().filter();
     }
 
     public TableState state() {
@@ -70,7 +75,15 @@ public final class PathTable implements TreeState {
     }
 
     public void update(UnaryOperator<TableState> change) {
+        PathSelection former = state.selection();
         state = change.apply(state);
+        if (!state.selection().equals(former)) filter = state.selection().filter();
+    }
+
+    /** Whether this machine takes a path. It takes every ignore file, since it would otherwise publish what that leaves out. */
+    public boolean selects(PathRow row) {
+        return filter.selects(row.path(), row.head().isFolder())
+                || TreePaths.name(row.path()).equals(ScanOptions.IGNORE_FILE);
     }
 
     public void commit(boolean isDurable) {
@@ -220,9 +233,19 @@ public final class PathTable implements TreeState {
                         !row.path().equals(path) && TreePaths.folded(row.path()).equals(folded));
     }
 
+    /** Whether the disk has had every file of the head that this machine takes. */
+    public boolean hasSelected() {
+        return state.head() != null && storage.countKeys("w", "w" + LAST) == 0;
+    }
+
     /** Whether the disk has had every file of the head. */
     public boolean hasAll() {
-        return state.head() != null && storage.countKeys("w", "w" + LAST) == 0;
+        return hasSelected() && count(Obstacle.Reason.UNSELECTED) == 0;
+    }
+
+    /** How many files on the disk have been hashed. */
+    public long countFiles() {
+        return storage.countKeys("o", "o" + LAST);
     }
 
     /** The new paths at which the file of a vacated base lies now. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.table;
 
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.content.TreeId;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param marker the value of the folder's marker, when this table last renewed it
  * @param sent the recent deletions of this machine
  * @param received those of versions that no sync has checked
+ * @param selection the paths that this machine fetches if its disk lacks them
+ * @param isNarrowing whether the disk may have other files that it has yet to give up
  */
 @NullMarked
 public record TableState(
@@ -26,8 +29,11 @@ public record TableState(
         long delivered,
         long marker,
         Deletions sent,
-        Deletions received) {
-    public static final TableState NEW = new TableState(null, null, 0, 0, 0, Deletions.NONE, Deletions.NONE);
+        Deletions received,
+        PathSelection selection,
+        boolean isNarrowing) {
+    public static final TableState NEW = new TableState(
+            null, null, 0, 0, 0, Deletions.NONE, Deletions.NONE, PathSelection.ALL, /* isNarrowing= */ false);
 
     /** A version, with the sum of its files' sizes and their number. */
     public record Head(ChainPosition.Parent id, long sizeBytes, long files) {
@@ -40,27 +46,32 @@ public record TableState(
     }
 
     public TableState at(@Nullable Head next) {
-        return new TableState(next, sending, published, delivered, marker, sent, received);
+        return new TableState(next, sending, published, delivered, marker, sent, received, selection, isNarrowing);
     }
 
     public TableState aboutToSend(@Nullable TreeId change) {
-        return new TableState(head, change, published, delivered, marker, sent, received);
+        return new TableState(head, change, published, delivered, marker, sent, received, selection, isNarrowing);
     }
 
     public TableState publishedThrough(long version) {
-        return new TableState(head, sending, version, delivered, marker, sent, received);
+        return new TableState(head, sending, version, delivered, marker, sent, received, selection, isNarrowing);
     }
 
     public TableState deliveredThrough(long version) {
-        return new TableState(head, sending, published, version, marker, sent, received);
+        return new TableState(head, sending, published, version, marker, sent, received, selection, isNarrowing);
     }
 
     public TableState marked(long value) {
-        return new TableState(head, sending, published, delivered, value, sent, received);
+        return new TableState(head, sending, published, delivered, value, sent, received, selection, isNarrowing);
     }
 
     public TableState counting(Deletions nextSent, Deletions nextReceived) {
-        return new TableState(head, sending, published, delivered, marker, nextSent, nextReceived);
+        return new TableState(
+                head, sending, published, delivered, marker, nextSent, nextReceived, selection, isNarrowing);
+    }
+
+    public TableState selecting(PathSelection next, boolean narrows) {
+        return new TableState(head, sending, published, delivered, marker, sent, received, next, narrows);
     }
 
     /** Whether no other member is known to have this base's bytes. */

@@ -20,12 +20,13 @@ public record SignedWriters(
     /** The attribute of a version or move that names the writer who signed it instead of the owner. */
     public static final String ATTRIBUTE = "writer";
 
-    /** An entry. A removed writer has the last version number and tag counter that it may have signed. */
+    /** An entry, whose numbers {@link dev.fileswarm.protocol.signing.Payloads.Writer} explains. */
     public record Writer(
             PeerName name,
             PeerKey key,
             @Nullable Long lastNumber,
-            @Nullable Long lastCounter) {
+            @Nullable Long lastCounter,
+            @Nullable Long firstNumber) {
         public Writer {
             Required.field("name", name);
             Required.field("key", key);

@@ -138,7 +138,7 @@ final class TestPeer implements AutoCloseable {
                     }
 
                     @Override
-                    public Optional<FilesById> filesOf(ContentId artifact, Scope reader) {
+                    public Optional<FilesById> filesOf(ContentId artifact, Scope reader, PeerKey key) {
                         return Optional.ofNullable(artifacts.get(artifact)).filter(_ -> scope.supplies(reader));
                     }
                 },

@@ -41,6 +41,16 @@ class ReplicaSimulationTest {
         });
     }
 
+    @Test
+    void members_that_narrow_at_once_lose_nothing_and_delete_nothing_for_the_others() {
+        Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.SELECTIONS, Story.Mishap.OUTAGES, Story.Mishap.KILLS);
+        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ false), story -> {
+            story.run();
+            story.heal();
+            story.team.assertAllIsWell();
+        });
+    }
+
     private static void forEachSeed(LongFunction<Story> stories, Consumer<Story> test) {
         Long only = Long.getLong("sync.seed");
         List<String> failures = new ArrayList<>();

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -70,6 +71,8 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     private final Map<String, PathRow> reads = new LinkedHashMap<>();
     private final Set<ContentId> cache = new HashSet<>();
     private final Map<ContentId, Supply> supplies = new LinkedHashMap<>();
+    private ChainPosition.Parent kept;
+    private ChainPosition.Parent keptElsewhere;
     private boolean hasWaitedAMinute;
     private boolean isHeldUp;
     private boolean isChanged;
@@ -93,6 +96,7 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     void kill() {
         storage.crash();
         replica = null;
+        keptElsewhere = null;
         reads.clear();
         supplies.values().removeIf(supply -> supply != Supply.READY);
         callsToKill = -1;
@@ -177,7 +181,7 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     boolean hearOfOthers() {
         replica.become(role());
         team.running()
-                .filter(other -> !other.equals(this) && other.hasAll())
+                .filter(other -> !other.equals(this) && other.table.hasAll())
                 .forEach(other -> replica.delivered(other.table.state().head().id()));
         TableState.Head known = table.state().head();
         boolean isBehind = known == null
@@ -186,8 +190,37 @@ final class SimulatedMachine implements Folder, Tag, Sources {
         return isBehind;
     }
 
-    boolean hasAll() {
-        return table.state().head() != null && table.below("").allMatch(row -> row.wanted() == null);
+    /** Tells the tracker which version this machine keeps whole. */
+    void report() {
+        kept = replica.keepsAll() ? table.state().head().id() : null;
+    }
+
+    /** Withdraws the report, and looks for a member that keeps all. The answer is used later, when the others may have narrowed too. */
+    void findKeeper() {
+        report();
+        keptElsewhere = team.running()
+                .filter(other -> other.kept != null && !other.equals(this))
+                .map(other -> other.kept)
+                .findFirst()
+                .orElse(null);
+    }
+
+    void narrow() {
+        try {
+            if (keptElsewhere != null) replica.narrow(keptElsewhere);
+        } catch (Kill e) {
+            team.log(name + " is killed");
+            kill();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+        keptElsewhere = null;
+    }
+
+    void select(PathSelection selection) {
+        team.log(name + " selects " + selection);
+        replica.select(selection);
+        keptElsewhere = null;
     }
 
     void passMinute() {
@@ -204,6 +237,7 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     void forgetHome(MemoryStorage restored) {
         kill();
         storage = restored;
+        kept = null;
         history.clear();
         cache.clear();
         supplies.clear();
@@ -277,6 +311,20 @@ final class SimulatedMachine implements Folder, Tag, Sources {
         }
         mayBeKilled();
         return outcomes;
+    }
+
+    @Override
+    public List<Outcome> release(List<Placement> removals) {
+        Set<ContentId> kept = Set.copyOf(history.keySet());
+        try {
+            return place(removals);
+        } finally {
+            team.released();
+            history.keySet().retainAll(kept);
+            removals.forEach(removal -> {
+                if (removal.row().disk().entry() instanceof PathEntry.File file) cache.remove(file.content());
+            });
+        }
     }
 
     private Outcome place(PathRow row, PathEntry next) {

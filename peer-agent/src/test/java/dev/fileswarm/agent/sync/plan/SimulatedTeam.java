@@ -164,6 +164,11 @@ final class SimulatedTeam {
                 .forEach(alive::remove);
     }
 
+    /** The member that was to keep a file may be a reader whose user has just deleted it. */
+    void released() {
+        machines.forEach(machine -> forgetIfNowhere(List.copyOf(machine.discarded)));
+    }
+
     private void forgetIfNowhere(List<ContentId> contents) {
         contents.stream().filter(content -> !isOnADisk(content)).forEach(alive::remove);
     }

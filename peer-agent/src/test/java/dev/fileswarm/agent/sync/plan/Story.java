@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.table.Deletions;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A random week of a team. Each seed has its own mix of mishaps, so that the rare ones also meet quiet surroundings. */
 final class Story {
@@ -37,7 +39,8 @@ final class Story {
         HOME_RESTORES,
         FOLDER_RESTORES,
         DEPARTURES,
-        ROLES
+        ROLES,
+        SELECTIONS
     }
 
     final SimulatedTeam team;
@@ -143,9 +146,10 @@ final class Story {
         team.settle();
         if (!author.isRunning()) return;
         for (SimulatedMachine machine : team.running().toList()) {
-            assertThat(machine.disk.entries())
-                    .as("the folder of %s", machine.name)
-                    .containsEntry(path, file);
+            if (machine.table.selects(machine.table.get(path)))
+                assertThat(machine.disk.entries())
+                        .as("the folder of %s", machine.name)
+                        .containsEntry(path, file);
             team.assertStatusIsTrue(machine);
         }
     }
@@ -185,6 +189,7 @@ final class Story {
             case HOME_RESTORES -> restoreHome(machine);
             case FOLDER_RESTORES -> restoreFolder(machine);
             case DEPARTURES -> depart(machine);
+            case SELECTIONS -> select(machine);
             case ROLES -> {
                 if (!machine.equals(team.machines.getFirst())) team.setRole(machine, !machine.isWriter);
                 team.log(machine.name + (machine.isWriter ? " is a writer" : " is a reader"));
@@ -206,6 +211,33 @@ final class Story {
             team.log(machine.name + " starts");
             machine.holdUp(false);
             machine.start();
+        }
+    }
+
+    /** Often all members narrow at once, while each still has the others' reports. */
+    private void select(SimulatedMachine machine) {
+        if (!machine.isRunning()) return;
+        if (random.nextBoolean()) settle();
+        team.running().forEach(SimulatedMachine::report);
+        List<SimulatedMachine> narrowing = (random.nextBoolean()
+                        ? team.running()
+                        : Stream.of(machine).filter(SimulatedMachine::isRunning))
+                .toList();
+        for (SimulatedMachine member : narrowing) {
+            List<String> patterns =
+                    List.of(random.nextBoolean() ? any(NAMES) : PathSelection.patternOf(anyPath(member)));
+            member.select(any(List.of(
+                    PathSelection.ALL,
+                    new PathSelection(patterns, List.of()),
+                    new PathSelection(List.of(), patterns))));
+        }
+        for (SimulatedMachine member : narrowing) {
+            work(member);
+            if (member.isRunning()) member.findKeeper();
+        }
+        for (SimulatedMachine member : narrowing) {
+            if (random.nextInt(4) == 0) edit(any(authors));
+            if (member.isRunning()) member.narrow();
         }
     }
 
@@ -273,6 +305,8 @@ final class Story {
             machine.callsToKill = -1;
             machine.holdUp(false);
             machine.start();
+            if (machine.isRunning() && machine.table.state().selection().hasPatterns())
+                machine.select(PathSelection.ALL);
             Map.copyOf(machine.disk.nodes).entrySet().stream()
                     .filter(node -> node.getValue().trouble() != SimulatedDisk.Trouble.NONE)
                     .map(Map.Entry::getKey)

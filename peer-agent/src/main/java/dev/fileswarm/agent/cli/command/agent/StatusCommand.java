@@ -76,7 +76,9 @@ public final class StatusCommand extends Command {
         }
         SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         printHistory(agent, fields);
-        fields.putAll(WatchReport.of(invocation()).print(output()));
+        WatchReport watches = WatchReport.of(invocation());
+        fields.putAll(watches.print(
+                output(), status.trackerState().equals(AgentStatus.CONNECTED) ? watches.members(agent) : Map.of()));
         // Counting would wait for the tracker's first answer.
         if (!output().isJson() && !status.trackerState().equals(AgentStatus.SIGNING_IN)) noteUnread(agent);
     }

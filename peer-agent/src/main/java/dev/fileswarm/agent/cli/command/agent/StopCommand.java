@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.Leaving;
+import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 
 @CommandLine.Command(
@@ -14,9 +17,20 @@ import picocli.CommandLine;
 public final class StopCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, InterruptedException {
+        Optional<WatchReport> watches = watches();
         boolean wasRunning = Leaving.stopAgent(invocation());
+        watches.ifPresent(report -> report.warnOfUnsent(output()));
         output().done(wasRunning ? "stopped" : "the agent is not running");
         output().result(Map.of("stopped", wasRunning));
         return ExitStatus.OK;
+    }
+
+    /** An agent that cannot tell, such as one of another release, has to be stopped all the same. */
+    private Optional<WatchReport> watches() {
+        try {
+            return Optional.of(WatchReport.of(invocation()));
+        } catch (IOException | CommandFailure e) {
+            return Optional.empty();
+        }
     }
 }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Gets a download past the files in its way: as {@code --keep-both} says, or as a person answers. */
 @NullMarked
-record ConflictChoice(Invocation invocation, GetQueue.Transfer transfer, boolean keepsBoth, boolean mayAsk)
+record ConflictChoice(
+        Invocation invocation, GetQueue.Transfer transfer, boolean keepsBoth, boolean isFromHistory, boolean mayAsk)
         implements GetQueue.Transfer {
     @Override
     public GetResult run(AgentService agent, FetchRequest request, AgentListener listener)
@@ -41,6 +42,16 @@ record ConflictChoice(Invocation invocation, GetQueue.Transfer transfer, boolean
             throws IOException, InterruptedException {
         Confirmation confirmation = new Confirmation(invocation);
         try {
+            if (isFromHistory) {
+                PathList replaced = agent.history().preview(request, _ -> {}).replaced();
+                boolean replaces = replaced.count() > 0
+                        && confirmation.ask(request.tree().reference() + " differs from your "
+                                + replaced.names(PathList.MAX_NOTED) + " at "
+                                + Printable.escaped(request.target().toString()) + ". Replace?");
+                return replaces
+                        ? Optional.of(request.with(request.destination().forced(), request.options()))
+                        : Optional.empty();
+            }
             FetchRequest.Tree both = (FetchRequest.Tree) keepingBoth(agent, request);
             boolean isWorkingCopy = agent.trees().foldersAt(request.target().toString()).stream()
                     .anyMatch(folder -> folder.artifact().equals(request.tree().artifact()));

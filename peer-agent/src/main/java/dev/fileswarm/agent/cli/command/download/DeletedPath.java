@@ -30,18 +30,26 @@ record DeletedPath(Invocation invocation, LocalPath local, String typed) {
         return true;
     }
 
-    GetResult restore() throws AgentException, IOException, InterruptedException {
+    GetResult restore(boolean takesRest) throws AgentException, IOException, InterruptedException {
         FetchReport report = invocation.agent().call(agent -> {
             try {
                 return agent.history()
                         .restoreDeleted(
-                                local.copy(), List.of(local.relative()), new AgentReporter(invocation.output()));
+                                local.copy(),
+                                List.of(local.relative()),
+                                takesRest,
+                                new AgentReporter(invocation.output()));
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
+                Advice list = Advice.of("list its earlier states: ").command("versions " + ShellWord.printable(typed));
+                // For a sync, the agent says whom it has asked.
+                if (agent.trees().watches().stream()
+                        .anyMatch(watch -> watch.sync() != null
+                                && watch.path().equals(local.copy().path()))) throw e.reworded(e.getMessage(), list);
                 throw new CommandFailure(
                         ErrorCode.NOT_IN_HISTORY,
                         "this machine's history has no deleted file at " + Printable.escaped(typed),
-                        Advice.of("list its earlier states: ").command("versions " + ShellWord.printable(typed)));
+                        list);
             }
         });
         invocation.output().progress("");

@@ -18,8 +18,10 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
 import dev.fileswarm.agent.cli.process.Program;
+import dev.fileswarm.agent.cli.values.PastTime;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -28,10 +30,13 @@ import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +65,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Downloads from all machines that have the data and verifies every chunk. If no machine has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
             "",
-            "This machine keeps the files that pushes and updates replace or delete. \"get --history PATH\" brings back what was deleted from a working copy. For an earlier state of a file, find its version with \"fileswarm versions OWNER/NAME/PATH\".",
+            "This machine keeps the files that pushes and updates replace or delete. \"get --history PATH\" brings back what was deleted from a working copy. For an earlier state of a file, find its version with \"fileswarm versions OWNER/NAME/PATH\". In a synced folder, these also use what the other members have kept.",
+            "",
+            "With --at, it takes the version of that time, and follows a path back through its moves. A path in a working copy is restored in its place, unless you add -o or --into.",
             "",
             "Examples:",
             "  fileswarm get big.iso",
@@ -70,6 +77,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get anna/docs/protocols/blot.md",
             "  fileswarm get anna/paper:v3/draft.md --into paper --force",
             "  fileswarm get --history paper/figures",
+            "  fileswarm get --at tuesday paper/figures --dry-run",
+            "  fileswarm get anna/paper --at '2027-01-05 14:30' -o paper-then",
             "  fileswarm get 3f2a91c0 -o ~/Downloads/copy.iso",
             "  fileswarm get film.mkv --chunks 0,2,5-9",
             "  fileswarm get big.iso --from alice",
@@ -79,7 +88,7 @@ import picocli.CommandLine.Parameters;
         })
 @OptionGroup(
         title = "Choose what to download",
-        options = "--include --exclude --released --history --chunks --outside-links")
+        options = "--include --exclude --released --history --at --chunks --outside-links")
 @OptionGroup(
         title = "Control the transfer",
         options = "--from --reuse --give-up-after --confirm-at --transport --limit-up --limit-down")
@@ -106,6 +115,14 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
 
     @Mixin
     GetOptions options = new GetOptions();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "Take the state at a time, such as 2027-01-05, 14:30, tuesday or 3h (ago). A day means its end.")
+    @Nullable
+    String at;
 
     @Option(
             names = "--confirm-at",
@@ -135,6 +152,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
 
     /** The download that this command began in an agent which has exited. A tag is not resolved again. */
     private @Nullable FetchRequest begun;
+
+    /** The command that takes back a restore to a time. */
+    private @Nullable Advice undo;
 
     /** The name of the awaited download while it is paused. Repeating the command would only wait for it again. */
     private volatile @Nullable String paused;
@@ -186,11 +206,16 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         options.validate();
         requireCompatibleOptions();
         limits.requireSense();
+        if (at != null) goBackTo(at);
         if (restoresDeletedPath()) return ExitStatus.OK;
         Destination destination = Destination.of(surroundings(), into, outputPath);
         boolean mayAsk = !dryRun && !background;
         GetQueue.Transfer toTarget = new ConflictChoice(
-                invocation(), new RoomChoice(invocation(), prepared(destination), mayAsk), options.keepBoth, mayAsk);
+                invocation(),
+                new RoomChoice(invocation(), prepared(destination), mayAsk),
+                options.keepBoth,
+                options.history,
+                mayAsk);
         GetQueue.Transfer transfer = into != null || outputPath != null
                 ? toTarget
                 : new WorkingCopyChoice(
@@ -212,6 +237,29 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         }
     }
 
+    /** Replaces the time by the version that it names, and a path in a working copy by its place. */
+    private void goBackTo(String time) throws AgentException, IOException, InterruptedException {
+        refuseIf(operands.size() > 1, "--at", "several files");
+        refuseIf(options.released, "--at", "--released");
+        PastOperand past = PastOperand.resolve(
+                invocation(),
+                operands.getFirst(),
+                PastTime.parse("--at", time, ZonedDateTime.now(ZoneId.systemDefault())));
+        past.announce(output());
+        at = null;
+        operands = List.of(past.reference());
+        options.history |= past.state().isFromHistory();
+        requireCompatibleOptions();
+        Path place = into == null && outputPath == null ? past.place() : null;
+        if (place == null) return;
+        if (options.history && !dryRun && Files.exists(place)) undo = past.undo(place);
+        boolean hasOwnName = !past.state().path().isEmpty()
+                && place.endsWith(TreePaths.name(past.state().path()));
+        // Unlike -o, --into takes any character.
+        if (hasOwnName) into = place.getParent();
+        else outputPath = place.toString();
+    }
+
     /** Returns false unless the only operand of {@code --history} is a path in a working copy. A content id is none. */
     private boolean restoresDeletedPath() throws AgentException, IOException, InterruptedException {
         String operand = operands.getFirst();
@@ -222,9 +270,10 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 || operand.matches("[0-9a-f]{8,}.*")) return false;
         Optional<LocalPath> local = LocalPath.ofOperand(invocation(), operand);
         if (local.isEmpty()) return false;
+        refuseIf(dryRun, "--history", "--dry-run for deleted files");
         DeletedPath deleted = new DeletedPath(invocation(), local.get(), operand);
         if (deleted.takeBack()) return true;
-        GetResult result = deleted.restore();
+        GetResult result = deleted.restore(options.force);
         result.print(output());
         output().result(result.fields());
         return true;
@@ -241,11 +290,14 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         refuseIf(dryRun && (background || seed), "--dry-run", seed ? "--seed" : "--background");
         refuseIf(background && confirmAt != null, "--background", "--confirm-at");
         refuseIf(options.keepBoth && (options.force || isStdout), "--keep-both", isStdout ? "-o -" : "--force");
-        refuseIf(options.delete && (dryRun || isStdout), "--delete", isStdout ? "-o -" : "--dry-run");
+        refuseIf(
+                options.delete && ((dryRun && at == null && !options.history) || isStdout),
+                "--delete",
+                isStdout ? "-o -" : "--dry-run");
         refuseIf(options.delete && background, "--delete", "--background");
         if (!options.history) return;
         refuseIf(background || seed, "--history", seed ? "--seed" : "--background");
-        refuseIf(dryRun || confirmAt != null, "--history", dryRun ? "--dry-run" : "--confirm-at");
+        refuseIf(confirmAt != null, "--history", "--confirm-at");
         refuseIf(options.from != null || options.released, "--history", options.released ? "--released" : "--from");
         refuseIf(options.chunks != null, "--history", "--chunks");
     }
@@ -289,6 +341,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         if (!results.isEmpty() && !background && !dryRun && !destination.isStdout() && !options.history)
             output().note(seeding(results));
         failures.endIfAny();
+        if (undo != null) output().note(undo);
         if (!resolved.isBatch()) results.getFirst().print(output());
         output().result(
                         resolved.isBatch()
@@ -345,6 +398,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
 
     private GetQueue.Transfer prepared(Destination destination) {
         List<String> reuse = options.reusePaths(surroundings());
+        if (dryRun && options.history) return (agent, request, listener) -> previewRestore(agent, request, listener);
         if (dryRun) return (agent, request, listener) -> DryRun.of(agent, request.withReuse(reuse), listener);
         GetQueue.Transfer transfer = transfer(destination);
         Program program = surroundings().program();
@@ -364,6 +418,14 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 if (isPaused) output().warn(toResume(request.fileName()));
             });
         };
+    }
+
+    private GetResult previewRestore(AgentService agent, FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (!(request instanceof FetchRequest.Tree version))
+            throw CommandFailure.usage("--dry-run applies to a version, and not to a kept file", "leave it out");
+        return new RestoreDryRun(
+                version.tree().reference(), agent.history().preview(version, listener), options.delete);
     }
 
     /** A folder that only the agent has is not created here, where it would then be a different one. */

@@ -58,7 +58,7 @@ final class GetOptions {
     @Nullable
     String allow;
 
-    @Option(names = "--history", description = "Restore from this machine's history, without the tracker.")
+    @Option(names = "--history", description = "Restore from history, which needs no tracker.")
     boolean history;
 
     @Option(names = "--released", description = "For a tag, take the last good version until a new one is released.")

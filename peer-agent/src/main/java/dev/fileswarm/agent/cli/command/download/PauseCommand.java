@@ -9,19 +9,21 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "pause",
-        description = "Pause downloads",
+        description = "Pause downloads or synced folders",
         footer = {
             "",
             "The partial data is kept and still served. A download stays paused, even across restarts, until \"fileswarm resume\".",
+            "A paused sync neither publishes nor fetches changes, and --all includes the syncs.",
             "",
             "Examples:",
             "  fileswarm pause big.iso",
+            "  fileswarm pause ~/paper",
             "  fileswarm pause --all"
         })
 public final class PauseCommand extends DownloadCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<DownloadStatus> paused = downloads().pause(chosen());
+        List<DownloadStatus> paused = setSyncsPaused(true) ? downloads().pause(chosen()) : List.of();
         for (DownloadStatus download : paused) output().done("paused " + DownloadTable.standing(download));
         return tell(paused, "no download is running");
     }

@@ -69,7 +69,8 @@ final class RevisionRows {
                 isRemoved ? "-" : restorability(revision),
                 version == null
                         ? otherPath
-                        : version.message().lines().findFirst().orElse(""));
+                        : (otherPath.isEmpty() ? "" : "as " + otherPath + " ")
+                                + version.message().lines().findFirst().orElse(""));
     }
 
     private static String restorability(PathRevision revision) {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "BY is the owner or writer who pushed the version. COPIES is the number of online",
             "machines that hold all of it. The versions in each archive follow the table.",
             "",
-            "With a path, it lists the versions that changed it, and the edits that --force discarded, from this machine's history. The path may have been deleted.",
+            "With a path, it lists the versions that changed it, and the edits that --force discarded, from this machine's history and, in a synced folder, from the other members'. It follows moves. The path may have been deleted.",
             "",
             "Examples:",
             "  fileswarm versions anna/model",

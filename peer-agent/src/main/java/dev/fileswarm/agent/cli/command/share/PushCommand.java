@@ -1,11 +1,9 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -22,7 +20,6 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.folder.working.FolderScans;
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -242,11 +239,15 @@ public final class PushCommand extends Command implements Resumable {
                 && request.target().owner() == null) {
             new ArtifactLookup(invocation()).noteNamesakes(report.version());
         }
-        if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
+        if (report.created() && report.version().number() == 1)
+            PushAdvice.noteOwnerKey(invocation(), report.version().artifact());
         PushLines.printResult(invocation(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
         // Subscribers need no get. A pipe always gets the command, which a script may pass on.
         if (!output().isForPerson()
-                || (!goal.live() && !watch.isSet && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
+                || (!goal.live()
+                        && !watch.isSet
+                        && PushAdvice.HOW_TO_GET.claim(
+                                invocation(), report.version().artifact())))
             PushLines.printGetHint(output(), request, report);
         Map<String, Object> fields = PushLines.fields(request, report);
         fields.putAll(watch.announce(output(), request, report));
@@ -305,7 +306,9 @@ public final class PushCommand extends Command implements Resumable {
                 });
         output.progress("");
         AgentEvent.Note note = recommendation.get();
-        if (note != null && PushAdvice.USE_SNAPSHOT.claim(command.invocation(), report.version())) reporter.on(note);
+        if (note != null
+                && PushAdvice.USE_SNAPSHOT.claim(
+                        command.invocation(), report.version().artifact())) reporter.on(note);
         PushLines.printNotes(command.invocation(), request, report);
         return report;
     }
@@ -319,14 +322,6 @@ public final class PushCommand extends Command implements Resumable {
                     "no such file or folder: " + base,
                     "check the path of --reuse, or leave it out");
         return base.toString();
-    }
-
-    private void noteOwnerKey(ArtifactVersion first) {
-        if (!member().requireName().equals(first.owner())) return;
-        if (new JoinEnvironment(surroundings()).derivesKey()) return;
-        if (!PushAdvice.BACK_UP_KEY.claim(invocation(), first)) return;
-        output().note(Advice.of("back up " + home().file(HomeFile.KEY) + ", which owns your artifacts; to restore it: ")
-                .command("join 'LINK' --name " + first.owner() + " --key FILE"));
     }
 
     /** The given name, or else the base name of the source. */

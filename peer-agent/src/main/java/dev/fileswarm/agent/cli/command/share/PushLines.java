@@ -40,7 +40,7 @@ final class PushLines {
         printLeftOut(output, report.summary());
         if (!request.options().snapshot()
                 && report.cached() != CacheCoverage.ALL_FILES
-                && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
+                && PushAdvice.SERVED_IN_PLACE.claim(invocation, version.artifact())) {
             String risk = switch (report.cached()) {
                 case SMALL_FILES -> "editing a file of 1 MiB or more can make";
                 case FILLING -> "up to 256 MiB are still being cached, and editing an uncached file makes";

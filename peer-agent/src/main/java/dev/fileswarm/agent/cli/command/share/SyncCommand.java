@@ -1,11 +1,14 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.app.daemon.KeptFolders;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.MemberRows;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
@@ -15,22 +18,26 @@ import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.SyncInvitation;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.SyncMember;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -50,13 +57,19 @@ import picocli.CommandLine.Parameters;
             "has the files that a change replaces or deletes: \"get --history PATH\" brings",
             "deleted ones back for everyone. A new folder is private.",
             "",
+            "With --include and --exclude, this machine fetches only a part. New patterns replace",
+            "the former ones, and --include '*' takes everything again. A file that you put",
+            "outside the part is still synced, and \"get\" fetches an absent one. \"status\" says",
+            "who has your changes, \"pause\" pauses the sync, and \"get --at\" goes back in time.",
+            "",
             "Examples:",
             "  fileswarm sync ~/paper --with ben,carl",
             "  fileswarm sync ~/paper anna/paper",
-            "  fileswarm sync ~/paper anna/paper --keep-both"
+            "  fileswarm sync ~/paper anna/paper --keep-both",
+            "  fileswarm sync ~/lab anna/lab --include papers/2027",
+            "  fileswarm sync ~/paper --members"
         })
 public final class SyncCommand extends Command {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Parameters(index = "0", paramLabel = "FOLDER", description = "The folder. It is created if it is missing.")
     Path path = Path.of("");
@@ -65,21 +78,44 @@ public final class SyncCommand extends Command {
             index = "1",
             arity = "0..1",
             paramLabel = "[OWNER/]NAME",
-            description = "The artifact (default: the base name of FOLDER).")
+            description = "The artifact (default: the one that FOLDER is synced with, or else its base name).")
     @Nullable
     String name;
 
     @Option(
             names = "--with",
             paramLabel = "LIST",
-            description = "Invite machines that may change the folder, such as ben,carl.")
+            description = "Invite machines that may change the folder, such as ben,carl, or give them that role.")
     List<String> writers = new ArrayList<>();
 
     @Option(
             names = "--readers",
             paramLabel = "LIST",
-            description = "Invite machines and groups that only receive, such as @gpu,dora.")
+            description = "Invite machines and groups that only receive, such as @gpu,dora, or give them that role.")
     List<String> readers = new ArrayList<>();
+
+    @Option(
+            names = "--share-history",
+            description = "Let the machines of --with also restore files from before they were added.")
+    boolean sharesHistory;
+
+    @Option(
+            names = "--remove",
+            paramLabel = "LIST",
+            description = "Take the folder away from members. They keep their files.")
+    List<String> removed = new ArrayList<>();
+
+    @Option(names = "--members", description = "List the members with their roles and states, and change nothing.")
+    boolean listsMembers;
+
+    @Mixin
+    PathPatterns patterns = new PathPatterns();
+
+    @Option(names = "--gitignore", description = "For a new folder: leave out what its .gitignore files list.")
+    boolean usesGitignore;
+
+    @Option(names = "--no-gitignore", description = "For a new folder: sync those files too.")
+    boolean ignoresGitignore;
 
     @Option(
             names = "--keep-both",
@@ -87,7 +123,9 @@ public final class SyncCommand extends Command {
                     "Merge the files that FOLDER has already with the artifact's. Of two that differ, yours gets another name.")
     boolean keepsBoth;
 
-    @Option(names = "--wait", description = "Return once the folder is current.")
+    @Option(
+            names = "--wait",
+            description = "Return once the folder is current, and the members that are online have your changes.")
     boolean waits;
 
     @Option(
@@ -104,15 +142,25 @@ public final class SyncCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Path folder = surroundings().resolveForAgent(path).normalize();
-        SyncRequest request = new SyncRequest(
-                folder.toString(),
-                PushCommand.target(folder, name),
-                parseWriters(),
-                ReaderOptions.parse(readers),
-                keepsBoth);
+        patterns.filter();
+        requireCompatibleOptions();
         limits.requireSense();
         limits.requireNoAgent(agent());
+        String real = RealPaths.ofNearest(folder).toString();
+        if (listsMembers || !removed.isEmpty()) return manageMembers(agent().start(limits), real);
+        PushTarget named = name == null && isSynced(real) ? null : PushCommand.target(folder, name);
+        List<String> invited = parseWriters();
         AgentService agent = agent().start(limits);
+        SyncRequest request = new SyncRequest(
+                folder.toString(),
+                named == null ? targetOf(agent, real, folder) : named,
+                invited,
+                ReaderOptions.parse(readers),
+                keepsBoth,
+                List.of(),
+                selection(),
+                usesGitignore || ignoresGitignore ? Boolean.valueOf(usesGitignore) : null,
+                sharesHistory);
         AgentReporter reporter = new AgentReporter(output());
         SyncPreview preview = agent.trees().previewSync(request, reporter);
         output().progress("");
@@ -120,19 +168,80 @@ public final class SyncCommand extends Command {
         List<String> allowed = allow.allowed(surroundings(), List.of(folder));
         if (dryRun) {
             output().line("it would " + describe(preview));
-            agent.trees().reviewSync(keepingBoth(request).allowing(allowed), reporter);
+            if (preview.gitignored() > 0) output().note(describeGitignored(preview) + "; --gitignore leaves them out");
+            agent.trees().reviewSync(request.keepingBoth().allowing(allowed), reporter);
             output().progress("");
             output().result(RecordFields.of(preview));
             return ExitStatus.OK;
         }
-        SyncRequest confirmed = preview.isMerge() ? confirmMerge(request, preview) : request;
+        SyncRequest confirmed = preview.isMerge() ? confirmMerge(request, preview) : offerGitignore(request, preview);
         WatchStatus status = new Confirmation(invocation())
                 .reviewed("Sync anyway?", allowed, words -> agent.trees().sync(confirmed.allowing(words), reporter));
         output().progress("");
+        if (preview.isNew()) PushAdvice.noteOwnerKey(invocation(), status.artifact());
         announce(agent, request, status);
-        if (waits) status = awaitCurrent(agent, status);
+        if (waits) status = new SyncWait(agent, output()).await(status);
+        else if (status.hasUnsent() && !preview.isNew())
+            output().note("no other member has all of your changes yet; --wait waits for that");
         output().result(WatchReport.fieldsOf(status));
         return ExitStatus.OK;
+    }
+
+    private void requireCompatibleOptions() {
+        if (usesGitignore && ignoresGitignore)
+            throw CommandFailure.usage("--gitignore cannot be combined with --no-gitignore", "leave one of them out");
+        if (sharesHistory && writers.isEmpty())
+            throw CommandFailure.usage(
+                    "--share-history needs --with", "name the machines that may restore earlier files");
+        boolean changesSync = !writers.isEmpty() || !readers.isEmpty() || selection() != null || dryRun || waits;
+        if (changesSync && (listsMembers || !removed.isEmpty()))
+            throw CommandFailure.usage(
+                    (listsMembers ? "--members" : "--remove") + " takes no options that start or change the sync",
+                    "run two commands");
+    }
+
+    private @Nullable PathSelection selection() {
+        if (patterns.include().isEmpty() && patterns.exclude().isEmpty()) return null;
+        return new PathSelection(patterns.include().contains("*") ? List.of() : patterns.include(), patterns.exclude());
+    }
+
+    private boolean isSynced(String real) throws IOException {
+        return KeptFolders.storedPaths(home().file(HomeFile.STORE)).contains(real);
+    }
+
+    private static PushTarget targetOf(AgentService agent, String real, Path folder)
+            throws AgentException, IOException {
+        return agent.trees().watches().stream()
+                .filter(watch -> watch.sync() != null && watch.path().equals(real))
+                .map(watch -> PushTarget.parse(watch.artifact() + ":" + watch.tag()))
+                .findFirst()
+                .orElseGet(() -> PushCommand.target(folder, null));
+    }
+
+    private ExitStatus manageMembers(AgentService agent, String folder) throws AgentException, IOException {
+        List<String> names = ReaderOptions.parse(removed);
+        if (!names.isEmpty()) agent.syncs().remove(folder, names);
+        List<SyncMember> members = agent.syncs().members(folder);
+        for (String gone : names) {
+            if (members.stream().anyMatch(member -> member.name().equalsIgnoreCase(gone)))
+                output().warn(gone + " can still read the folder, through a group or because it is public");
+            else output().note(gone + " gets no further changes, and keeps the files that it has");
+        }
+        MemberRows.print(output(), members);
+        output().result(Map.of("count", members.size()));
+        return ExitStatus.OK;
+    }
+
+    private static String describeGitignored(SyncPreview preview) {
+        return ".gitignore lists " + Count.of(preview.gitignored(), "file") + " of this folder";
+    }
+
+    /** The agent refuses a script that has not chosen. */
+    private SyncRequest offerGitignore(SyncRequest request, SyncPreview preview) {
+        Confirmation confirmation = new Confirmation(invocation());
+        if (preview.gitignored() == 0 || request.usesGitignore() != null || !confirmation.isInteractive())
+            return request;
+        return request.usingGitignore(!confirmation.ask(describeGitignored(preview) + ". Sync them too?"));
     }
 
     /** Without the owner in the name, an invited user would create a second artifact instead of joining the first. */
@@ -161,7 +270,10 @@ public final class SyncCommand extends Command {
 
     private static String describe(SyncPreview preview) {
         return "fetch " + Count.of(preview.fetched(), "file") + ", publish " + preview.published() + ", and keep "
-                + preview.setAside() + " of yours under other names";
+                + preview.setAside() + " of yours under other names"
+                + (preview.deleted() == 0
+                        ? ""
+                        : ", and delete " + Count.of(preview.deleted(), "file") + " on every machine");
     }
 
     private SyncRequest confirmMerge(SyncRequest request, SyncPreview preview) {
@@ -172,17 +284,12 @@ public final class SyncCommand extends Command {
         else if (!confirmation.isInteractive() || !confirmation.ask(merge + ". Go on?"))
             throw new CommandFailure(
                     ErrorCode.FILE_EXISTS, merge, "add --keep-both to do that, or choose an empty folder");
-        return keepingBoth(request);
-    }
-
-    private static SyncRequest keepingBoth(SyncRequest request) {
-        return new SyncRequest(
-                request.path(), request.target(), request.writers(), request.readers(), /* keepsBoth= */ true);
+        return request.keepingBoth();
     }
 
     private void announce(AgentService agent, SyncRequest request, WatchStatus status)
             throws AgentException, IOException, InterruptedException {
-        Reference tag = status.artifact().at(new Reference.Tag(status.tag()));
+        Reference tag = status.target();
         SyncInvitation invitation = SyncInvitation.to(status);
         invitation.announce(agent, request).forEach(output()::warn);
         if (BackgroundAgent.service(invocation()).isEmpty() && !OwnService.isInstalled(invocation()))
@@ -191,29 +298,11 @@ public final class SyncCommand extends Command {
         String what = status.sync() == SyncRole.READER
                 ? "receiving " + tag + " in " + status.path() + "; your edits stay on this machine"
                 : "syncing " + status.path() + " with " + tag;
+        WatchReport.notePart(status, output());
+        if (status.state() == WatchStatus.State.PAUSED)
+            output().warn(Advice.of("the sync is paused; to go on: ").command("resume " + ShellWord.of(status.path())));
         output().done(Advice.of(what + "; to end that: ").command("withdraw " + ShellWord.of(status.path())));
         if (!request.writers().isEmpty() || !request.readers().isEmpty())
             output().done(Advice.of("on the other machines: ").commandForOthers(invitation.arguments()));
-    }
-
-    private WatchStatus awaitCurrent(AgentService agent, WatchStatus started)
-            throws AgentException, IOException, InterruptedException {
-        for (WatchStatus status = started; ; ) {
-            if (status.state() == WatchStatus.State.CURRENT) return status;
-            if (status.state() == WatchStatus.State.HELD)
-                throw new CommandFailure(
-                        ErrorCode.NOT_CURRENT,
-                        status.subject() + " needs you: " + status.problem(),
-                        new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));
-            output().progress(Objects.requireNonNullElse(status.problem(), status.summary()));
-            Thread.sleep(POLL_INTERVAL);
-            status = agent.trees().watches().stream()
-                    .filter(watch -> watch.path().equals(started.path()))
-                    .findFirst()
-                    .orElseThrow(() -> new CommandFailure(
-                            ErrorCode.NOT_CURRENT,
-                            started.subject() + " has been withdrawn",
-                            Advice.toRepeat("repeat the command to start it again")));
-        }
     }
 }

@@ -214,7 +214,7 @@ final class AttachedServer {
     }
 
     private static boolean isOnline(AgentStatus status) {
-        return status.trackerState().equals("connected");
+        return status.trackerState().equals(AgentStatus.CONNECTED);
     }
 
     /** Looks the agent up anew, since it may have been restarted. */

@@ -65,10 +65,12 @@
  * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, origin: Served['origin'], path: string}[],
  *   workingCopy: ?WorkingCopy, versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
  *   hasNewer: ?boolean, isPart: boolean}} ServedFolder
- * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
+ * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held' | 'paused',
  *   activity: string, problem: ?string, advice: string, polling: ?string, sync: ?('writer' | 'reader'), behind: ?number,
  *   conflicts: string[], recent: SyncChange[],
- *   unshared: {delivery: string, waiting: {problem: string, advice: string}[], heldDeletions: number, heldIncomingDeletions: number}}} Watch
+ *   unshared: {delivery: string, waiting: {problem: string, advice: string}[], heldDeletions: number, heldIncomingDeletions: number,
+ *     selection: PathSelection, isNarrowing: boolean, mayWrite: boolean, newOwnerKey: ?string}}} Watch
+ * @typedef {{include: string[], exclude: string[]}} PathSelection
  * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, paths: string[]}} SyncChange
  * @typedef {{artifact: string, tag: string, notice?: number}} Invitation `notice` is the number of its unread message
  */
@@ -88,7 +90,7 @@
  * @typedef {{files: PathList, unpublished: PathList, command: string}} Extras
  * @typedef {{versions: {version: Version, restorable: boolean}[], copies: WorkingCopy[]}} Held
  * @typedef {{artifact: string, path: string}} ArtifactFile
- * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
+ * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'MOVED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
  *   time: string, content: ?string, size: number, restorable: boolean, outOfRoom: boolean}} Revision a `PathRevision`
  * @typedef {{kind: 'TEXT' | 'IMAGE' | 'PDF' | 'BINARY' | 'TOO_LARGE', size: number, mediaType: string, data: string}} FilePreview
  */

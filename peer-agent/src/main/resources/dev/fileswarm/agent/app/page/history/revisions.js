@@ -8,7 +8,7 @@ import { pushedBy } from '/kit/version.js';
 
 /** @import { Revision } from '/page/agent/types.js' */
 
-const VERBS = { ADDED: 'Added', CHANGED: 'Changed', REMOVED: 'Deleted' };
+const VERBS = { ADDED: 'Added', CHANGED: 'Changed', MOVED: 'Moved here', REMOVED: 'Deleted' };
 
 /** @param {{revisions: Revision[], current?: Revision}} props */
 export function Revisions({ revisions, current }) {

@@ -5,9 +5,9 @@ import { size } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Card } from '/kit/shell.js';
-import { Empty } from '/kit/status.js';
+import { Empty, Notice } from '/kit/status.js';
 import { toast } from '/kit/toast.js';
-import { post } from '/page/agent/api.js';
+import { Refusal, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Preview } from '/page/history/preview.js';
 import { ActionButton, Pending } from '/page/widgets.js';
@@ -15,8 +15,8 @@ import { ActionButton, Pending } from '/page/widgets.js';
 /** @import { FilePreview } from '/page/agent/types.js' */
 
 /**
- * @typedef {{path: string, preview: ?FilePreview}} Side
- * @typedef {{user: string, original: Side, copy: Side}} Sides `user` is the machine whose side the copy is
+ * @typedef {{path: string, preview: ?FilePreview, stamp: string}} Side
+ * @typedef {{user: string, author: ?string, original: Side, copy: Side}} Sides `user` is the machine whose side the copy is, and `author` that of the original
  */
 
 /** @param {{path: string, artifact: string, copies: string[]}} props */
@@ -41,31 +41,46 @@ export function Conflicts({ path, artifact, copies }) {
 /** @param {{conflict: {path: string, artifact: string, copy: string}, onClose: () => void}} props */
 function ConflictDialog({ conflict, onClose }) {
   const self = useAgent().status.name.toLowerCase();
-  /** @type {{data?: ?Sides, error?: ?Error}} */
-  const { data: sides, error } = usePoll((signal) => post('conflicts', conflict, { signal }), Infinity);
+  /** @type {{data?: ?Sides, error?: ?Error, refresh: () => Promise<void>}} */
+  const { data: sides, error, refresh } = usePoll((signal) => post('conflicts', conflict, { signal }), Infinity);
+  const [hasChanged, setChanged] = useState(false);
   const cancel = html`<button type="button" onClick=${onClose}>Cancel</button>`;
   if (!sides) return html`<${Dialog} title="Conflict" onClose=${onClose} actions=${cancel} wide><${Pending} what="both sides" error=${error} /><//>`;
 
+  const seen = [sides.original.stamp, sides.copy.stamp];
+
   /** @param {string} keep */
   async function settle(keep) {
-    await post('conflicts/settle', { ...conflict, keep });
+    try {
+      await post('conflicts/settle', { ...conflict, keep, seen });
+    } catch (failure) {
+      if (!(failure instanceof Refusal) || failure.code !== 'file-changed') throw failure;
+      setChanged(true);
+      await refresh();
+      return;
+    }
     toast(keep === 'BOTH' ? 'Both files stay, and the copy has a new name.' : 'Settled. The other side is in the history of the folder.');
     onClose();
   }
-  const isCopyMine = sides.user.toLowerCase() === self;
-  const original = { keep: 'ORIGINAL', side: sides.original };
-  const copy = { keep: 'COPY', side: sides.copy };
-  const [mine, theirs] = isCopyMine ? [copy, original] : [original, copy];
+  const original = { keep: 'ORIGINAL', side: sides.original, by: sides.author };
+  const copy = { keep: 'COPY', side: sides.copy, by: sides.user };
+  const [first, second] = copy.by.toLowerCase() === self ? [copy, original] : [original, copy];
+  const isFirstMine = first.by?.toLowerCase() === self;
+  const from = (/** @type {{by: ?string}} */ { by }) => (by ? `From ${by}` : 'In the folder');
+  const nameOf = (/** @type {{by: ?string}} */ { by }) => (by ? `${by}'s` : "the folder's");
+  // Both sides can be from this machine, after it has saved the original again.
+  const [firstName, secondName] = first.by === second.by ? [first, second].map(({ keep }) => `the ${keep.toLowerCase()}`) : isFirstMine ? ['mine', 'theirs'] : [first, second].map(nameOf);
   const areFiles = sides.original.preview && sides.copy.preview;
   const actions = html`
     ${cancel}
-    ${areFiles && html`<${ActionButton} action=${() => settle(mine.keep)}>Keep mine<//><${ActionButton} action=${() => settle(theirs.keep)}>Keep theirs<//>`}
+    ${areFiles && html`<${ActionButton} action=${() => settle(first.keep)}>Keep ${firstName}<//><${ActionButton} action=${() => settle(second.keep)}>Keep ${secondName}<//>`}
     <${ActionButton} kind="primary" action=${() => settle('BOTH')}>Keep both<//>
   `;
   return html`<${Dialog} title=${`Conflict in ${sides.original.path}`} onClose=${onClose} actions=${actions} wide>
+    ${hasChanged && html`<${Notice} tone="warning" title="It has changed; compare again">One side was saved again while you were comparing them. Nothing was removed.<//>`}
     <div class="conflict-sides">
-      <${SideView} title=${isCopyMine ? 'Mine' : 'Mine, as it is in the folder'} side=${mine.side} />
-      <${SideView} title=${isCopyMine ? 'Theirs' : `Theirs, from ${sides.user}`} side=${theirs.side} />
+      <${SideView} title=${firstName === 'mine' ? 'Mine' : from(first)} side=${first.side} />
+      <${SideView} title=${secondName === 'theirs' ? ['Theirs', second.by].filter(Boolean).join(', from ') : from(second)} side=${second.side} />
     </div>
   <//>`;
 }

@@ -1,17 +1,20 @@
-// The view of one folder on this machine: its state, its conflicts, and who has changed what lately.
+// The view of one folder on this machine: its state, its conflicts, its members, and who has changed what lately.
 
 import { ago, moment, number } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, useRoute } from '/kit/router.js';
 import { Card, ViewHeader } from '/kit/shell.js';
-import { Empty } from '/kit/status.js';
-import { get } from '/page/agent/api.js';
+import { Empty, Notice } from '/kit/status.js';
+import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
+import { RestoreToButton } from '/page/history/past.js';
 import { targetOf } from '/page/sharing/publish.js';
 import { Conflicts } from '/page/sync/conflicts.js';
-import { MembersDialog } from '/page/sync/start.js';
+import { Members } from '/page/sync/members.js';
+import { MembersDialog, PartDialog } from '/page/sync/start.js';
 import { WatchProblem, WatchState } from '/page/sync/state.js';
+import { ActionButton } from '/page/widgets.js';
 
 /** @import { SyncChange } from '/page/agent/types.js' */
 
@@ -28,11 +31,12 @@ export function useConflicts() {
 }
 
 export function FolderView() {
-  const { watches, status } = useAgent();
+  const { watches, status, refresh } = useAgent();
   const { params } = useRoute();
   const artifact = params.get('artifact') ?? '';
   const path = params.get('path') ?? '';
   const [isInviting, setInviting] = useState(false);
+  const [isChoosing, setChoosing] = useState(false);
   const local = useConflicts()[path] ?? [];
   const watch = watches.find((candidate) => candidate.artifact === artifact && candidate.path === path);
   const copies = watch?.conflicts ?? local;
@@ -42,10 +46,16 @@ export function FolderView() {
     <${ViewHeader} title=${artifact} crumbs=${CRUMBS} subtitle=${html`<bdi class="wrap">${path}</bdi>`} badge=${watch && html`<${WatchState} watch=${watch} />`}>
       <a class="button" href=${browse({})}>Files</a>
       <a class="button" href=${browse({ tab: 'deleted' })}>Deleted files</a>
+      <${RestoreToButton} copy=${{ artifact, path }} />
+      ${watch?.sync && html`<button type="button" onClick=${() => setChoosing(true)}>Choose a part</button>`}
+      ${watch?.sync && html`<${ActionButton} action=${() => post('syncs/pause', { path, isPaused: watch.state !== 'paused' }).then(refresh)}>${watch.state === 'paused' ? 'Resume' : 'Pause'}<//>`}
       ${watch?.sync && isOwn && html`<button type="button" class="primary" onClick=${() => setInviting(true)}>Invite</button>`}
     <//>
     ${watch && html`<${WatchProblem} watch=${watch} />`}
+    ${watch?.unshared.isNarrowing &&
+    html`<${Notice} title="Some files outside this machine's part are still here">They stay until a member that takes the whole folder is online, and has them.<//>`}
     <${Conflicts} path=${path} artifact=${artifact} copies=${copies} />
+    ${watch?.sync && html`<${Members} watch=${watch} isOwn=${isOwn} />`}
     ${watch?.sync
       ? html`<${Card} title="Recent changes" flush>
           ${watch.recent.length === 0 && html`<${Empty} icon="clock" title="No changes yet">Changes appear here when you or the others save a file.<//>`}
@@ -54,6 +64,7 @@ export function FolderView() {
           </ul>
         <//>`
       : copies.length === 0 && html`<${Card}><${Empty} icon="check" title="No conflicts" /><//>`}
+    ${isChoosing && watch && html`<${PartDialog} watch=${watch} onClose=${() => setChoosing(false)} />`}
     ${isInviting && watch && html`<${MembersDialog} title="Invite people" path=${path} name=${targetOf(watch)} onClose=${() => setInviting(false)} />`}
   `;
 }

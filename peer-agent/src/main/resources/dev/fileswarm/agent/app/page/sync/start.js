@@ -7,16 +7,17 @@ import { Icon } from '/kit/icon.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { get, post } from '/page/agent/api.js';
+import { get, post, sentence } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { parseReaders, sourceAt, targetOf } from '/page/sharing/publish.js';
 import { TaskDialog } from '/page/sharing/task.js';
+import { EVERYTHING, SelectionDialog } from '/page/sync/selection.js';
 import { ActionButton } from '/page/widgets.js';
 
-/** @import { Invitation, People, Watch } from '/page/agent/types.js' */
+/** @import { Invitation, PathSelection, People, Watch } from '/page/agent/types.js' */
 
-/** @typedef {{path: string, name: string, writers: string[], readers: string[]}} SyncRequest */
+/** @typedef {{path: string, name: string, writers: string[], readers: string[], selection?: PathSelection, shareHistory?: boolean}} SyncRequest */
 
 export function ShareFolderButton() {
   const [isOpen, setOpen] = useState(false);
@@ -58,7 +59,7 @@ export function MembersDialog({ title, path, name, onClose }) {
   /** @param {FormData} fields */
   function submit(fields) {
     const listed = (/** @type {string} */ field) => parseReaders(fields.getAll(field).join(' ')) ?? [];
-    setRequest({ path, name: String(fields.get('name') ?? name), writers: listed('writers'), readers: listed('readers') });
+    setRequest({ path, name: String(fields.get('name') ?? name), writers: listed('writers'), readers: listed('readers'), shareHistory: fields.has('shareHistory') });
   }
   const others = people?.online.filter((peer) => peer !== status.name) ?? [];
   const writers = refused?.writers ?? [];
@@ -72,6 +73,7 @@ export function MembersDialog({ title, path, name, onClose }) {
       <legend>People who can edit</legend>
       ${others.map((peer) => html`<label class="option"><input type="checkbox" name="writers" value=${peer} defaultChecked=${writers.includes(peer)} />${peer}</label>`)}
       <label class="field">Machines that are offline now (optional) <input name="writers" placeholder="ben, carl" spellcheck=${false} defaultValue=${offline.join(', ')} /></label>
+      ${isSynced && html`<label class="option"><input type="checkbox" name="shareHistory" />They may also restore files from before this invitation</label>`}
     </fieldset>
     <label class="field">People who only receive (optional) <input name="readers" placeholder="dora, @lab" spellcheck=${false} defaultValue=${refused?.readers.join(', ') ?? ''} /></label>
     ${!isSynced && html`<label class="field">Name <input name="name" required spellcheck=${false} defaultValue=${refused?.name ?? name} /></label>`}
@@ -110,11 +112,20 @@ export function JoinDialog({ invitation, onClose }) {
   const { downloadFolder, invitations } = useAgent();
   const name = targetOf(invitation);
   const [path, setPath] = useState(joinPath(downloadFolder, invitation.artifact.split('/')[1]));
-  const [step, setStep] = useState(/** @type {'form' | 'picker' | 'task'} */ ('form'));
+  const [step, setStep] = useState(/** @type {'form' | 'picker' | 'part' | 'task'} */ ('form'));
+  const [selection, setSelection] = useState(/** @type {PathSelection | undefined} */ (undefined));
   const title = `Sync ${name}`;
   if (step === 'task') {
     const numbers = invitations.filter((other) => targetOf(other) === name).map(({ notice }) => notice);
-    return html`<${SyncTask} title=${title} request=${{ path, name, writers: [], readers: [] }} onStarted=${() => post('read', { numbers })} onClose=${onClose} />`;
+    return html`<${SyncTask} title=${title} request=${{ path, name, writers: [], readers: [], selection }} onStarted=${() => post('read', { numbers })} onClose=${onClose} />`;
+  }
+  if (step === 'part') {
+    /** @param {PathSelection} chosen */
+    const choose = (chosen) => {
+      setSelection(chosen);
+      setStep('task');
+    };
+    return html`<${SelectionDialog} artifact=${invitation.artifact} reference=${name} selection=${EVERYTHING} action="Start syncing" onChoose=${choose} onClose=${() => setStep('form')} />`;
   }
   if (step === 'picker') {
     const choose = async (/** @type {string[]} */ [chosen]) => {
@@ -126,6 +137,7 @@ export function JoinDialog({ invitation, onClose }) {
   const actions = html`
     <button type="button" onClick=${onClose}>Cancel</button>
     <button type="button" onClick=${() => setStep('picker')}>Choose another folder</button>
+    <button type="button" onClick=${() => setStep('part')}>Choose a part</button>
     <button class="primary">Start syncing</button>
   `;
   return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => setStep('task')} actions=${actions}>
@@ -134,18 +146,40 @@ export function JoinDialog({ invitation, onClose }) {
   <//>`;
 }
 
+/** @param {{watch: Watch, onClose: () => void}} props */
+export function PartDialog({ watch, onClose }) {
+  const [selection, setSelection] = useState(/** @type {?PathSelection} */ (null));
+  const name = targetOf(watch);
+  if (selection) return html`<${SyncTask} title="Choose a part" request=${{ path: watch.path, name, writers: [], readers: [], selection }} onClose=${onClose} />`;
+  return html`<${SelectionDialog} artifact=${watch.artifact} reference=${name} selection=${watch.unshared.selection} action="Apply" onChoose=${setSelection} onClose=${onClose} />`;
+}
+
 /**
  * A folder that has files already is merged only after a preview.
  *
  * @param {{title: string, request: SyncRequest, onStarted?: () => void, onNameRefused?: (reason: string) => void, onClose: () => void}} props
  */
-function SyncTask({ title, request, onStarted, onNameRefused, onClose }) {
+export function SyncTask({ title, request, onStarted, onNameRefused, onClose }) {
   const [step, setStep] = useState(/** @type {'start' | 'preview' | 'merge'} */ ('start'));
+  const [gitignore, setGitignore] = useState(/** @type {{question?: string, isUsed?: boolean}} */ ({}));
+
+  if (gitignore.question) {
+    const actions = html`
+      <button type="button" onClick=${onClose}>Cancel</button>
+      <button type="button" onClick=${() => setGitignore({ isUsed: false })}>Sync them too</button>
+      <button class="primary">Leave them out</button>
+    `;
+    return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => setGitignore({ isUsed: true })} actions=${actions}>
+      <p class="wrap">${sentence(gitignore.question)}</p>
+      <p class="muted">Such files are usually made by a build, and differ from machine to machine.</p>
+    <//>`;
+  }
   if (step === 'preview') {
-    /** @param {{isPublic: boolean, fetched: number, published: number, setAside: number}} preview */
-    const outcome = ({ isPublic, fetched, published, setAside }) => html`
+    /** @param {{isPublic: boolean, fetched: number, published: number, setAside: number, deleted: number}} preview */
+    const outcome = ({ isPublic, fetched, published, setAside, deleted }) => html`
       <p class="wrap"><bdi class="mono">${request.path}</bdi> has files already.</p>
       <p>Merging fetches ${count(fetched, 'file')}, sends ${published} of yours to the others, and keeps ${setAside} of yours under other names.</p>
+      ${deleted > 0 && html`<${Notice} tone="warning">It also deletes ${count(deleted, 'file')} on every machine, because this folder no longer has them.<//>`}
       ${isPublic && html`<p>${request.name} is public, so every machine can then read your files.</p>`}
     `;
     const next = () => ({ label: 'Merge', run: () => setStep('merge') });
@@ -157,10 +191,11 @@ function SyncTask({ title, request, onStarted, onNameRefused, onClose }) {
     onStarted?.();
     const invited = [...request.writers, ...request.readers];
     return html`<${Notice} tone="success" title=${`${sync.sync === 'reader' ? 'Receiving' : 'Syncing'} ${targetOf(sync)}`}>
-      <p class="wrap"><bdi class="mono">${sync.path}</bdi> now stays up to date while the agent runs.</p>
+      <p class="wrap"><bdi class="mono">${sync.path}</bdi> ${sync.state === 'paused' ? 'is paused, and goes on when you resume it.' : 'now stays up to date while the agent runs.'}</p>
       ${invited.length > 0 && html`<p class="wrap">Invited: ${invited.join(', ')}. They accept on their own page.</p>`}
     <//>`;
   }
-  const onRefusal = { ...(step === 'start' && { 'file-exists': () => setStep('preview') }), ...(onNameRefused && { 'name-refused': onNameRefused }) };
-  return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge' }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
+  const ask = (/** @type {string} */ question) => setGitignore({ question });
+  const onRefusal = { 'not-confirmed': ask, ...(step === 'start' && { 'file-exists': () => setStep('preview') }), ...(onNameRefused && { 'name-refused': onNameRefused }) };
+  return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge', gitignore: gitignore.isUsed }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
 }

@@ -1,5 +1,6 @@
 // The state of a synced or watched folder in plain words, and what to do when it waits or has stopped.
 
+import { confirmAction } from '/kit/dialog.js';
 import { number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { href } from '/kit/router.js';
@@ -7,11 +8,12 @@ import { Badge, Notice } from '/kit/status.js';
 import { post, sentence } from '/page/agent/api.js';
 import { targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
+import { SyncTask } from '/page/sync/start.js';
 import { ActionButton } from '/page/widgets.js';
 
 /** @import { Watch, WorkingCopy } from '/page/agent/types.js' */
 
-const TONES = { current: 'success', pending: 'info', waiting: 'info', held: 'warning' };
+const TONES = { current: 'success', pending: 'info', waiting: 'info', held: 'warning', paused: 'neutral' };
 
 /** @param {{watch: Watch}} props */
 export function WatchState({ watch }) {
@@ -41,6 +43,14 @@ export function folderLink({ artifact, path }) {
 export function WatchProblem({ watch }) {
   const { path, artifact, tag, state, activity, problem, advice, polling, behind, unshared } = watch;
   const [dialog, setDialog] = useState(/** @type {?{type: Function, copy: WorkingCopy}} */ (null));
+  const [isAccepting, setAccepting] = useState(false);
+
+  async function acceptKey() {
+    const [owner] = artifact.split('/');
+    const text = html`<p>Ask the user of ${owner} for the fingerprint of its key, by another way than Fileswarm. Accept only if it is:</p><p class="mono wrap">${unshared.newOwnerKey}</p>`;
+    if (await confirmAction({ title: `Accept the new key of ${owner}?`, text, action: 'Accept' })) await post('syncs/key', { path, name: unshared.newOwnerKey });
+  }
+
   async function review() {
     /** @type {WorkingCopy[]} */
     const copies = await post('folders/at', path);
@@ -52,9 +62,10 @@ export function WatchProblem({ watch }) {
   const causes = unshared.waiting.length < 2 ? [{ problem, advice }] : unshared.waiting.map((cause) => ({ ...cause, problem: `it is waiting for ${cause.problem}` }));
   const held = unshared.heldDeletions + unshared.heldIncomingDeletions;
   const actions = watch.sync
-    ? held > 0 &&
-      html`${unshared.heldDeletions > 0 && html`<${ActionButton} action=${answer(false)}>Bring them back<//>`}
-        <${ActionButton} kind="danger" action=${answer(true)}>Delete ${held === 1 ? 'it' : `${number(held)} files`}<//>`
+    ? html`${unshared.heldDeletions > 0 && html`<${ActionButton} action=${answer(false)}>Bring them back<//>`}
+        ${held > 0 && html`<${ActionButton} kind="danger" action=${answer(true)}>Delete ${held === 1 ? 'it' : `${number(held)} files`}<//>`}
+        ${unshared.mayWrite && html`<button type="button" class="primary" onClick=${() => setAccepting(true)}>Accept</button>`}
+        ${unshared.newOwnerKey && html`<${ActionButton} kind="primary" action=${acceptKey}>Accept<//>`}`
     : (state === 'held' || state === 'waiting') && html`<${ActionButton} action=${review}>Review<//>`;
   const title = `${targetOf(watch)} ${{ stopped: 'has stopped', 'needs you': 'needs you' }[activity] ?? `is ${activity}`}`;
   return html`
@@ -63,6 +74,7 @@ export function WatchProblem({ watch }) {
       ${causes.map((cause) => html`<p class="wrap">${sentence([cause.problem, cause.advice].filter(Boolean).join('; ')).replace(/\.$/, '')}</p>`)}
     <//>`}
     ${polling && html`<${Notice} title=${`${targetOf(watch)} is scanned at intervals`}><p class="wrap">${polling}</p><//>`}
+    ${isAccepting && html`<${SyncTask} title="Send your edits" request=${{ path, name: targetOf(watch), writers: [], readers: [] }} onClose=${() => setAccepting(false)} />`}
     ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${() => setDialog(null)} />`}
   `;
 }

@@ -1,0 +1,81 @@
+package dev.fileswarm.agent.cli.values;
+
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a point in the past as people write it. A day without a time means the end of that day. */
+@NullMarked
+public final class PastTime {
+    private static final Pattern DAY_AND_TIME =
+            Pattern.compile("(?<day>\\d{4}-\\d\\d-\\d\\d|(?:last )?[a-z]+)?[ t]*(?<time>\\d\\d?:\\d\\d(?::\\d\\d)?)?");
+
+    private PastTime() {}
+
+    /** Takes the user's present time and zone. */
+    public static Instant parse(String option, String text, ZonedDateTime now) {
+        Instant time = read(option, text, now);
+        if (time.isAfter(now.toInstant().plus(Duration.ofDays(1))))
+            throw CommandFailure.usage(
+                    option + " " + Printable.excerpt(text) + " lies in the future", "check the date and the time");
+        return time;
+    }
+
+    private static Instant read(String option, String text, ZonedDateTime now) {
+        String lower = text.strip().toLowerCase(Locale.ROOT).replaceFirst("\\s+ago$", "");
+        Matcher parts = DAY_AND_TIME.matcher(lower);
+        try {
+            // A bare number could be a year, a version or seconds.
+            if (!lower.matches("\\d*")) {
+                if (parts.matches()) return at(parts.group("day"), parts.group("time"), now);
+                if (lower.matches("\\d{4}-.*"))
+                    return OffsetDateTime.parse(text.strip().replaceFirst(" ", "T"))
+                            .toInstant();
+                return now.toInstant().minus(Times.parse(option, lower));
+            }
+        } catch (DateTimeException | CommandFailure malformed) {
+            // Refused below.
+        }
+        throw CommandFailure.usage(
+                "invalid time \"" + Printable.excerpt(text) + "\" for " + option,
+                "use a date, a time or a duration, such as 2027-01-05, '2027-01-05 14:30', 14:30, tuesday, yesterday or 3h");
+    }
+
+    private static Instant at(@Nullable String day, @Nullable String time, ZonedDateTime now) {
+        LocalDate date = day == null ? now.toLocalDate() : dateOf(day, now.toLocalDate());
+        LocalTime clock = time == null ? LocalTime.MAX : LocalTime.parse(time.indexOf(':') == 1 ? "0" + time : time);
+        // Listings show whole seconds, and a time that is copied from one means that row.
+        if (time != null && time.lastIndexOf(':') > 2) clock = clock.withNano(LocalTime.MAX.getNano());
+        ZonedDateTime moment = date.atTime(clock).atZone(now.getZone());
+        boolean isAhead = time != null && moment.withNano(0).isAfter(now);
+        if (date.isAfter(now.toLocalDate()) || (isAhead && day != null)) return Instant.MAX;
+        return (isAhead ? moment.minusDays(1) : moment).toInstant();
+    }
+
+    private static LocalDate dateOf(String day, LocalDate today) {
+        if (Character.isDigit(day.charAt(0))) return LocalDate.parse(day);
+        if (day.equals("today")) return today;
+        if (day.equals("yesterday")) return today.minusDays(1);
+        String name = day.replaceFirst("^last ", "");
+        return Stream.of(DayOfWeek.values())
+                .filter(weekday -> name.length() >= 3
+                        && weekday.name().toLowerCase(Locale.ROOT).startsWith(name))
+                .map(weekday -> today.with(TemporalAdjusters.previous(weekday)))
+                .findFirst()
+                .orElseThrow(() -> new DateTimeException(day));
+    }
+}

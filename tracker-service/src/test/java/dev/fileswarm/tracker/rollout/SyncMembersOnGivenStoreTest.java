@@ -1,0 +1,13 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.OnGivenStore;
+import dev.fileswarm.tracker.TestTracker;
+
+/** The same tests on MongoDB or FerretDB. */
+@OnGivenStore
+class SyncMembersOnGivenStoreTest extends SyncMembersTest {
+    @Override
+    TestTracker tracker() {
+        return TestTracker.sharedOnGivenStore();
+    }
+}
