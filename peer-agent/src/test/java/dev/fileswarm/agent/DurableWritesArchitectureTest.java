@@ -62,7 +62,7 @@ class DurableWritesArchitectureTest {
                                 "BaseChange CutListWriter DraftCompletion FolderStamps IndexWriter LeftOut"
                                         + " ServedCopyFolder TreeMetadata TreeScanner",
                                 "create the metadata and marks of a tree"),
-                        entry("ContentUpload FileFetch SortedNames", "write temporary files"),
+                        entry("ContentUpload FileFetch Loan SortedNames", "write temporary files"),
                         entry("Annex ChainIndexes CutList FileHashes", "fill caches, which their readers verify"),
                         entry("Journal", "appends lines, and syncs them before it relies on them"),
                         entry("AttachPoint StateFile VersionMetadata", "fill a file that they then rename"),

@@ -60,7 +60,6 @@ final class SyncSchedule implements AutoCloseable {
         ROUTINE
     }
 
-    private final SyncParts parts;
     private final SyncSession.Host host;
     private final SyncSession session;
     private final PathTable table;
@@ -105,7 +104,6 @@ final class SyncSchedule implements AutoCloseable {
             Teammates teammates) {
         this.teammates = teammates;
         this.changes = changes;
-        this.parts = parts;
         this.host = host;
         this.session = session;
         this.table = session.table;

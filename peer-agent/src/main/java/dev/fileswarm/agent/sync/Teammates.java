@@ -118,7 +118,7 @@ final class Teammates {
                 .anyMatch(other -> other.isPresent()
                         && switch (other.report().state()) {
                             case CURRENT -> other.report().hasAll();
-                            case BEHIND -> true;
+                            case BEHIND -> other.report().reason() == null;
                             case PAUSED, STOPPED -> false;
                         });
     }
@@ -144,7 +144,8 @@ final class Teammates {
     }
 
     private static Stream<ChainPosition.Parent> versionOf(SyncClient.Member member) {
-        return Stream.ofNullable(member.report().tree())
-                .map(tree -> new ChainPosition.Parent(member.report().version(), tree));
+        return Optional.ofNullable(member.report().tree())
+                .map(tree -> new ChainPosition.Parent(member.report().version(), tree))
+                .stream();
     }
 }

@@ -59,7 +59,8 @@ public final class PastTime {
         LocalDate date = day == null ? now.toLocalDate() : dateOf(day, now.toLocalDate());
         LocalTime clock = time == null ? LocalTime.MAX : LocalTime.parse(time.indexOf(':') == 1 ? "0" + time : time);
         // Listings show whole seconds, and a time that is copied from one means that row.
-        if (time != null && time.lastIndexOf(':') > 2) clock = clock.withNano(LocalTime.MAX.getNano());
+        if (time != null && time.lastIndexOf(':') > 2)
+            clock = clock.plusSeconds(1).minusNanos(1);
         ZonedDateTime moment = date.atTime(clock).atZone(now.getZone());
         boolean isAhead = time != null && moment.withNano(0).isAfter(now);
         if (date.isAfter(now.toLocalDate()) || (isAhead && day != null)) return Instant.MAX;

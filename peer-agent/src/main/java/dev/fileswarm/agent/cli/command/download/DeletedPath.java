@@ -45,7 +45,8 @@ record DeletedPath(Invocation invocation, LocalPath local, String typed) {
                 // For a sync, the agent says whom it has asked.
                 if (agent.trees().watches().stream()
                         .anyMatch(watch -> watch.sync() != null
-                                && watch.path().equals(local.copy().path()))) throw e.reworded(e.getMessage(), list);
+                                && watch.path().equals(local.copy().path())))
+                    throw e.reworded(String.valueOf(e.getMessage()), list);
                 throw new CommandFailure(
                         ErrorCode.NOT_IN_HISTORY,
                         "this machine's history has no deleted file at " + Printable.escaped(typed),

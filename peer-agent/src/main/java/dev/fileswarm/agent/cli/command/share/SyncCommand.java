@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.service.OwnService;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -69,6 +70,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm sync ~/lab anna/lab --include papers/2027",
             "  fileswarm sync ~/paper --members"
         })
+@OptionGroup(title = "Members", options = "--with --readers --share-history --remove --members")
+@OptionGroup(title = "Choose files", options = "--include --exclude --gitignore --no-gitignore")
 public final class SyncCommand extends Command {
 
     @Parameters(index = "0", paramLabel = "FOLDER", description = "The folder. It is created if it is missing.")
@@ -159,7 +162,7 @@ public final class SyncCommand extends Command {
                 keepsBoth,
                 List.of(),
                 selection(),
-                usesGitignore || ignoresGitignore ? Boolean.valueOf(usesGitignore) : null,
+                (usesGitignore || ignoresGitignore) ? Boolean.valueOf(usesGitignore) : null,
                 sharesHistory);
         AgentReporter reporter = new AgentReporter(output());
         SyncPreview preview = agent.trees().previewSync(request, reporter);
