@@ -10,13 +10,18 @@ public final class PathRules {
     /** Of a path or a link target, in UTF-8. Linux's PATH_MAX without the terminator. */
     public static final int MAX_PATH_BYTES = 4095;
 
+    private static final int BLOCK_CHARS = 64;
+
     private PathRules() {}
 
     /** Compares in index order: by UTF-8 bytes, with {@code /} below every other byte. */
     public static int compare(String left, String right) {
         if (left.equals(right)) return 0; // the usual case when two versions are merged, and much faster than the loop
         int length = Math.min(left.length(), right.length());
-        for (int at = 0; at < length; at++) {
+        int at = 0;
+        // Paths in deep folders share a long start, which the JDK compares with vector instructions.
+        while (at + BLOCK_CHARS <= length && left.regionMatches(at, right, at, BLOCK_CHARS)) at += BLOCK_CHARS;
+        for (; at < length; at++) {
             if (left.charAt(at) != right.charAt(at)) return rank(left.codePointAt(at)) - rank(right.codePointAt(at));
         }
         return left.length() - right.length();
