@@ -65,7 +65,6 @@ class ArtifactIdArchitectureTest {
                         "PrivateOffers.isOwnOffer",
                         "SyncControls.members",
                         "SyncControls.remove",
-                        "SyncStart.<init>",
                         "SyncStart.addMembers",
                         "TagComparison.buildingOn",
                         "TreePublisher.publishTo",

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sync;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -111,11 +110,7 @@ final class SyncStart {
             throw ErrorCode.NOT_ALLOWED.exception(
                     "only " + tag.artifact().owner() + " can add machines to " + tag.artifact(),
                     "leave out --with and --readers");
-        for (String writer : request.writers()) {
-            if (request.readers().stream().anyMatch(writer::equalsIgnoreCase))
-                throw ErrorCode.USAGE.exception(
-                        Printable.excerpt(writer) + " is named as a writer and as a reader", "choose one role");
-        }
+
         for (String writer : request.writers()) { // before anything is published
             PeerName name = UserInput.peerName(writer);
             TrackerProblems.explaining(() -> parts.tracker().peer(name));
@@ -377,7 +372,7 @@ final class SyncStart {
         return request.readers().isEmpty() ? List.of(parts.machine().value()) : request.readers();
     }
 
-    /** Call this once the artifact exists. A writer that is named as a reader becomes one. */
+    /** Call this once the artifact exists. A writer that is named only as a reader becomes one. */
     void addMembers() throws AgentException, IOException {
         Reference artifact = sync.artifact().latest();
         for (String writer : request.writers())
@@ -386,7 +381,8 @@ final class SyncStart {
         List<ArtifactWriter> writers = parts.writersOf(sync.artifact());
         for (String reader : request.readers()) {
             if (hasReaders()) parts.artifacts().readers().add(artifact, reader);
-            if (writers.stream().anyMatch(writer -> writer.name().equalsIgnoreCase(reader)))
+            if (request.writers().stream().noneMatch(reader::equalsIgnoreCase)
+                    && writers.stream().anyMatch(writer -> writer.name().equalsIgnoreCase(reader)))
                 parts.artifacts().writers().remove(artifact, new PeerName(reader));
         }
     }

@@ -89,7 +89,12 @@ final class Teammates {
         ChainPosition.Parent head =
                 Objects.requireNonNull(session.table.state().head()).id();
         return new SyncClient.Report(
-                state, head.number(), head.tree(), session.table.hasAll(), session.replica.keepsAll(), null);
+                state,
+                head.number(),
+                head.tree(),
+                session.table.hasAll(),
+                session.replica.keepsAll(),
+                report.waiting().isEmpty() ? null : "some files wait there");
     }
 
     private void send(SyncClient.Report report) throws TrackerException {

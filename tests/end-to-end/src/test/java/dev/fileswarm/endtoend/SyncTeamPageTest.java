@@ -76,6 +76,8 @@ class SyncTeamPageTest {
         browser.click("dialog button", "Choose a part");
         browser.click("dialog button[aria-label='Entries of papers']");
         browser.await("dialog li", "<b>draft.md");
+        assertThat(browser.await("dialog a[aria-label='Open <b>draft.md']").getDomAttribute("href"))
+                .startsWith("#/browse/sara/lab/papers");
         tick("raw");
         browser.await("dialog", "This machine takes 5 B of 293.0 KiB");
         browser.assertPresentable("agent-sync-part");
@@ -122,12 +124,19 @@ class SyncTeamPageTest {
         browser.assertPresentable("agent-restore-to");
         browser.click("dialog button", "Restore");
         browser.await("dialog", "To undo it");
-        browser.confirm("Done");
 
         awaitText(saras.resolve("papers/<b>draft.md"), "first");
         await().atMost(Fileswarm.TIMEOUT).until(() -> Files.notExists(saras.resolve("papers/later.md")));
         assertThat(saras.resolve("raw/scan.dat")).exists();
         assertThat(sams.resolve("raw")).doesNotExist();
+
+        browser.click("dialog button", "Undo");
+        browser.await("dialog", "1 file will come back");
+        browser.click("dialog button", "Restore");
+        browser.await("dialog", "To undo it");
+        browser.confirm("Done");
+        awaitText(saras.resolve("papers/<b>draft.md"), "second");
+        awaitText(saras.resolve("papers/later.md"), "later");
     }
 
     private void pauseAndWiden() {

@@ -97,6 +97,46 @@ class SyncTeamTest {
     }
 
     @Test
+    void a_laptop_with_a_part_fetches_in_place_loses_no_moved_file_and_is_told_who_lacks_its_change()
+            throws IOException {
+        try (Network network = Network.start(folder)) {
+            network.peers("anna", "ben");
+            Fileswarm anna = network.home("anna");
+            Fileswarm ben = network.home("ben");
+            Path lab = network.folder("files/lab");
+            Path bens = folder.resolve("bens");
+            for (String name : List.of("papers/a.md", "papers/gone.md", "raw/scan.dat"))
+                network.file("lab/" + name, 10, name.length());
+            anna.run("sync", lab.toString(), "--with", "ben").expect(0);
+            Instant then = Instant.now();
+            Files.move(lab.resolve("papers"), lab.resolve("articles"));
+            anna.run("sync", lab.toString(), "--wait").expect(0);
+            Files.delete(lab.resolve("articles/gone.md"));
+            anna.run("sync", lab.toString(), "--wait").expect(0);
+            ben.run("sync", bens.toString(), "anna/lab", "--include", "/articles", "--wait")
+                    .expect(0);
+
+            assertThat(ben.run("get", "--at", then.toString(), bens.toString(), "--force", "--delete")
+                            .expect(1)
+                            .err())
+                    .contains("\"papers/a.md\", which has moved into this machine's part");
+            assertThat(bens.resolve("articles/a.md")).exists();
+
+            ben.run("get", bens.resolve("raw/scan.dat").toString()).expect(0);
+            assertThat(bens.resolve("raw/scan.dat")).hasSameBinaryContentAs(lab.resolve("raw/scan.dat"));
+
+            ben.run("get", "--history", bens.resolve("articles").toString()).expect(0);
+            ben.run("sync", bens.toString(), "--wait").expect(0);
+            assertThat(lab.resolve("articles/gone.md")).exists();
+
+            anna.run("pause", lab.toString()).expect(0);
+            Files.writeString(bens.resolve("articles/new.md"), "new");
+            assertThat(ben.run("sync", bens.toString(), "--wait").expect(1).err())
+                    .contains("anna lacks your changes: paused");
+        }
+    }
+
+    @Test
     void the_owner_changes_roles_and_removes_members_and_no_deletion_spreads_unseen() throws IOException {
         try (Network network = Network.start(folder)) {
             network.peers("anna", "ben");

@@ -25,12 +25,16 @@ import org.jspecify.annotations.NullMarked;
 public record KeptFolders(Watches watches, Syncs syncs) {
     /** The paths of those in a home whose agent need not be running. */
     public static List<String> storedPaths(Path storeFolder) throws IOException {
-        Stream<String> synced =
-                new SyncStore(storeFolder).load(_ -> {}).stream().map(SyncRecord::path);
-        return Stream.concat(Watches.storedPaths(storeFolder).stream(), synced)
+        return Stream.concat(Watches.storedPaths(storeFolder).stream(), syncedPaths(storeFolder).stream())
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** The same without the watches. */
+    public static List<String> syncedPaths(Path storeFolder) throws IOException {
+        return new SyncStore(storeFolder)
+                .load(_ -> {}).stream().map(SyncRecord::path).toList();
     }
 
     /** Returns the words of {@code withdraw} that name none in such a home. */

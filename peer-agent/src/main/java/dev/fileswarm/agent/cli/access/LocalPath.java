@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.KeptFolders;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -13,6 +14,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,27 @@ public record LocalPath(FolderStatus copy, String relative) {
             Optional<LocalPath> local = find(agent.trees(), path);
             return local.isEmpty() || reference.isEmpty() || !exists(agent, reference.get()) ? local : Optional.empty();
         });
+    }
+
+    /** The same for a path that is missing in a synced folder. For any other operand, it asks neither the agent nor the tracker. */
+    public static Optional<LocalPath> ofAbsentInSync(Invocation invocation, String text)
+            throws AgentException, IOException, InterruptedException {
+        Path path;
+        try {
+            path = real(invocation.surroundings().resolve(Path.of(text)).normalize());
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+        boolean isInSync = KeptFolders.syncedPaths(invocation.home().file(HomeFile.STORE)).stream()
+                .anyMatch(path::startsWith);
+        return isInSync && Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+                ? ofOperand(invocation, text)
+                : Optional.empty();
+    }
+
+    /** Where the path lies on this machine. */
+    public Path place() {
+        return relative.isEmpty() ? Path.of(copy.path()) : PathNames.current().locate(Path.of(copy.path()), relative);
     }
 
     /** History is asked first, since it answers without the tracker. */

@@ -75,7 +75,15 @@ final class DeletedPaths {
                     Advice.of("list the deleted files again"));
         if (!takesRest) requireAll(missing);
         return Excerpt.of(
-                held, entries, "", folder.isPrivate(), FormerModes.ofDeleted(held.records(), missing, emptyFolders));
+                held,
+                entries,
+                "",
+                folder.isPrivate(),
+                FormerModes.ofDeleted(
+                        held.records(),
+                        missing,
+                        emptyFolders,
+                        held.team().isPresent() ? FormerModes.SHARED : FormerModes.UNKNOWN));
     }
 
     /** Fails if the versions that have deleted these files have deleted others below the wanted paths, which cannot be had. */

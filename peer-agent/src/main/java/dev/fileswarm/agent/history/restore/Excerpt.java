@@ -34,6 +34,8 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -142,7 +144,7 @@ record Excerpt(
      * The same for a target in the synced folder, without the files that are there already. It also lacks the files that this machine does
      * not take, unless it takes none of them, since then those are what the user asks for.
      */
-    Excerpt fitted(Path target) throws AgentException {
+    Excerpt fitted(Path target) throws AgentException, IOException {
         TeamFiles team =
                 held.team().filter(synced -> target.startsWith(synced.folder())).orElse(null);
         if (team == null) return this;
@@ -161,7 +163,10 @@ record Excerpt(
                     "nothing was restored, because " + TreePaths.quote(root)
                             + " lies outside this machine's part, and the other members have newer files there",
                     "to look at the earlier state, save it outside the synced folder (-o FOLDER); to restore it for everyone, add it to this machine's part first");
-        if (index.isSingleFile()) return this;
+        // The members have had these files, and each gives what it receives its usual permissions.
+        FormerModes shared = modes.equals(FormerModes.UNKNOWN) ? FormerModes.SHARED : modes;
+        if (index.isSingleFile()) return new Excerpt(held, reference, isPrivate, index, filter, shared);
+        if (takesSome && team.selection().hasPatterns()) refuseMovesIntoPart(selection, inFolder);
         BitSet omitted = new BitSet();
         files().forEach(file -> {
             TreeEntry.File there = inFolder.apply(file);
@@ -169,7 +174,22 @@ record Excerpt(
                 omitted.set(file.number());
         });
         PathFilter base = root.isEmpty() && filter.hasNoPatterns() ? selection : filter;
-        return new Excerpt(held, reference, isPrivate, index, base.without(omitted), modes);
+        return new Excerpt(held, reference, isPrivate, index, base.without(omitted), shared);
+    }
+
+    /** Such a file would count as one that came later, and would not come back under its former name either. */
+    private void refuseMovesIntoPart(PathFilter part, UnaryOperator<TreeEntry.File> inFolder)
+            throws AgentException, IOException {
+        if (!(reference.selector() instanceof Reference.Version version)) return;
+        Set<String> sources = MovesIntoPart.since(version.number(), part, held.timeline());
+        Optional<String> moved = files().map(file -> inFolder.apply(file).path())
+                .filter(sources::contains)
+                .findFirst();
+        if (moved.isPresent())
+            throw ErrorCode.FILE_REFUSED.exception(
+                    "the restore would lose " + TreePaths.quote(moved.get())
+                            + ", which has moved into this machine's part since then",
+                    "name the moved folder by its present name, or restore on a machine that takes the whole folder");
     }
 
     /** A file that replaces one which this machine has never had is a conflict for the sync. */

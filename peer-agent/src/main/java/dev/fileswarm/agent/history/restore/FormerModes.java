@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 record FormerModes(Modes modes, boolean isKnown) {
     static final FormerModes UNKNOWN = new FormerModes(Modes.OWNER_ONLY, /* isKnown= */ false);
+
+    /** For the files of a synced folder that only other members have had. */
+    static final FormerModes SHARED = new FormerModes(Modes.ANY, /* isKnown= */ true);
 
     /** A path that the user has restricted since this version stays restricted. */
     static FormerModes ofVersion(HistoryLog records, long number) {
@@ -61,23 +65,23 @@ record FormerModes(Modes modes, boolean isKnown) {
      * The modes of files from various versions, and of the folders above them.
      *
      * @param emptyFolders each with its version
+     * @param unrecorded the modes of a version without a record
      */
-    static FormerModes ofDeleted(HistoryLog records, List<MissingFile> missing, Map<String, Long> emptyFolders) {
+    static FormerModes ofDeleted(
+            HistoryLog records, List<MissingFile> missing, Map<String, Long> emptyFolders, FormerModes unrecorded) {
         Map<Long, FormerModes> versions = new HashMap<>();
+        Function<Long, FormerModes> lookUp =
+                number -> records.modes().containsKey(number) ? ofVersion(records, number) : unrecorded;
         Map<String, Integer> files = new HashMap<>();
         Map<String, Integer> folders = new HashMap<>();
         for (MissingFile deleted : missing) {
-            Modes modes = versions.computeIfAbsent(deleted.version(), number -> ofVersion(records, number))
-                    .modes();
+            Modes modes = versions.computeIfAbsent(deleted.version(), lookUp).modes();
             String path = deleted.file().path();
             files.put(path, modes.files().of(path));
             addFolders(TreePaths.parent(path), modes, folders);
         }
-        emptyFolders.forEach((path, version) -> addFolders(
-                path,
-                versions.computeIfAbsent(version, number -> ofVersion(records, number))
-                        .modes(),
-                folders));
+        emptyFolders.forEach((path, version) ->
+                addFolders(path, versions.computeIfAbsent(version, lookUp).modes(), folders));
         return new FormerModes(
                 new Modes(new Modes.Table(Modes.ALL, files), new Modes.Table(Modes.ALL, folders)),
                 !versions.containsValue(UNKNOWN));

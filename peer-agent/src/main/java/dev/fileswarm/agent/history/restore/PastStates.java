@@ -37,7 +37,7 @@ record PastStates(HeldFiles held, Artifacts artifacts) {
                 version,
                 pathIn(version, path),
                 next == null || next.getKey() == version.number() + 1 ? null : next.getValue(),
-                known.lastKey(),
+                known.lastEntry().getValue(),
                 !listed.contains(version));
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param role owner, writer or reader
  * @param version the last one that it has had; 0 for none
  * @param since when it fell behind, paused, stopped or went offline; otherwise null
- * @param reason why it is behind or has stopped, as it says itself; null if it gives none
+ * @param reason why it is behind, has stopped or keeps files back, as it says itself; null if it gives none
  */
 @NullMarked
 public record SyncMember(
@@ -51,6 +51,12 @@ public record SyncMember(
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public String activity() {
         return state.words;
+    }
+
+    /** Whether it is online, and lacks a version because it is paused, has stopped or gives a reason. */
+    public boolean isHeldUp(long wanted) {
+        return version < wanted
+                && (state == State.PAUSED || state == State.STOPPED || (state == State.BEHIND && reason != null));
     }
 
     /** Whether it lacks a version, and will get that without anything else happening. */

@@ -65,7 +65,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Downloads from all machines that have the data and verifies every chunk. If no machine has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
             "",
-            "This machine keeps the files that pushes and updates replace or delete. \"get --history PATH\" brings back what was deleted from a working copy. For an earlier state of a file, find its version with \"fileswarm versions OWNER/NAME/PATH\". In a synced folder, these also use what the other members have kept.",
+            "This machine keeps the files that pushes and updates replace or delete. \"get --history PATH\" brings back what was deleted from a working copy. For an earlier state of a file, find its version with \"fileswarm versions OWNER/NAME/PATH\". In a synced folder, these also use what the other members have kept, and \"get PATH\" fetches a path outside this machine's part to its place.",
             "",
             "With --at, it takes the version of that time, and follows a path back through its moves. A path in a working copy is restored in its place, unless you add -o or --into.",
             "",
@@ -76,6 +76,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get anna/model:v3 --include '*.json'",
             "  fileswarm get anna/docs/protocols/blot.md",
             "  fileswarm get anna/paper:v3/draft.md --into paper --force",
+            "  fileswarm get lab/raw/scan.tif",
             "  fileswarm get --history paper/figures",
             "  fileswarm get --at tuesday paper/figures --dry-run",
             "  fileswarm get anna/paper --at '2027-01-05 14:30' -o paper-then",
@@ -208,6 +209,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         limits.requireSense();
         if (at != null) goBackTo(at);
         if (restoresDeletedPath()) return ExitStatus.OK;
+        aimAtAbsentPath();
         Destination destination = Destination.of(surroundings(), into, outputPath);
         boolean mayAsk = !dryRun && !background;
         GetQueue.Transfer toTarget = new ConflictChoice(
@@ -258,6 +260,18 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         // Unlike -o, --into takes any character.
         if (hasOwnName) into = place.getParent();
         else outputPath = place.toString();
+    }
+
+    /** An operand that is an absent path of a synced folder is fetched to its place. Without a slash, it is the name of an offer. */
+    private void aimAtAbsentPath() throws AgentException, IOException, InterruptedException {
+        String operand = operands.getFirst();
+        if (options.history || operands.size() > 1 || into != null || outputPath != null || !operand.contains("/"))
+            return;
+        Optional<LocalPath> local = LocalPath.ofAbsentInSync(invocation(), operand);
+        if (local.isEmpty()) return;
+        operands = List.of(
+                local.get().inTag().version() + "/" + local.get().inTag().path());
+        into = local.get().place().getParent();
     }
 
     /** Returns false unless the only operand of {@code --history} is a path in a working copy. A content id is none. */

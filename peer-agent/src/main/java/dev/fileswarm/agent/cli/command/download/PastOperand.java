@@ -9,7 +9,6 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
@@ -43,11 +42,7 @@ record PastOperand(
                 ? source.version()
                 : invocation.agent().call(agent -> ownerOf(agent, source.version()));
         PastState state = invocation.agent().call(agent -> agent.history().findAt(artifact, source.path(), time));
-        Path place = local.map(path -> path.relative().isEmpty()
-                        ? Path.of(path.copy().path())
-                        : PathNames.current().locate(Path.of(path.copy().path()), path.relative()))
-                .orElse(null);
-        return new PastOperand(state, source.path(), place);
+        return new PastOperand(state, source.path(), local.map(LocalPath::place).orElse(null));
     }
 
     /** Without the tracker, history decides whose artifact a bare name means. */
@@ -86,7 +81,8 @@ record PastOperand(
     /** The command that takes a restore in place back. */
     Advice undo(Path target) {
         return Advice.of("to undo this: ")
-                .command("get --history " + ShellWord.printable(referenceTo(state.newest(), presentPath)) + " -o "
+                .command("get --history "
+                        + ShellWord.printable(referenceTo(state.newest().number(), presentPath)) + " -o "
                         + ShellWord.printable(target.toString()) + " --force --delete");
     }
 }

@@ -22,7 +22,11 @@ record SyncWait(AgentService agent, Output output) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(300);
 
+    /** How long a member that has given a reason for being behind gets to try again, since the reason may have ended. */
+    private static final Duration RETRY_PATIENCE = Duration.ofSeconds(15);
+
     WatchStatus await(WatchStatus started) throws AgentException, IOException, InterruptedException {
+        Duration hindered = Duration.ZERO;
         for (WatchStatus status = started; ; status = refresh(started)) {
             requireRunning(status);
             if (status.state() != WatchStatus.State.CURRENT) {
@@ -31,24 +35,24 @@ record SyncWait(AgentService agent, Output output) {
                 continue;
             }
             long published = status.unshared().published();
-            List<SyncMember> members =
-                    published == 0 ? List.of() : agent.syncs().members(status.path());
+            List<SyncMember> members = published == 0 ? List.of() : othersOf(status);
             List<String> fetching = members.stream()
                     .filter(member -> member.isFetching(published))
                     .map(SyncMember::name)
                     .toList();
             // A member may have reported the changes before the sync has asked.
-            boolean isArriving = status.hasUnsent()
-                    && members.stream()
-                                    .filter(member -> member.state() == SyncMember.State.WHOLE)
-                                    .count()
-                            > (status.unshared().selection().hasPatterns() ? 0 : 1);
-            if (fetching.isEmpty() && !isArriving) {
+            boolean isArriving =
+                    status.hasUnsent() && members.stream().anyMatch(member -> member.state() == SyncMember.State.WHOLE);
+            boolean isHindered = fetching.isEmpty()
+                    && status.hasUnsent()
+                    && members.stream().anyMatch(member -> member.state() == SyncMember.State.BEHIND);
+            if (isHindered) hindered = hindered.plus(MEMBERS_INTERVAL);
+            if (fetching.isEmpty() && !isArriving && (!isHindered || hindered.compareTo(RETRY_PATIENCE) > 0)) {
                 output.progress("");
                 report(status, members);
                 return status;
             }
-            output.progress("sending your changes to " + String.join(", ", fetching));
+            output.progress("sending your changes" + (fetching.isEmpty() ? "" : " to " + String.join(", ", fetching)));
             Thread.sleep(MEMBERS_INTERVAL);
         }
     }
@@ -76,19 +80,27 @@ record SyncWait(AgentService agent, Output output) {
                         Advice.toRepeat("repeat the command to start it again")));
     }
 
-    private void report(WatchStatus status, List<SyncMember> members) throws AgentException, IOException {
+    private List<SyncMember> othersOf(WatchStatus status) throws AgentException, IOException {
         String self = agent.status().name();
-        List<SyncMember> others = members.stream()
+        return agent.syncs().members(status.path()).stream()
                 .filter(member -> !member.name().equalsIgnoreCase(self) && member.state() != SyncMember.State.GROUP)
                 .toList();
+    }
+
+    private void report(WatchStatus status, List<SyncMember> others) {
         for (SyncMember member : others) {
             if (member.version() >= status.unshared().published())
                 output.note(member.name() + " has your changes"
                         + (member.state() == SyncMember.State.PART ? ", as far as they lie in its part" : ""));
             else output.note(member.name() + " lacks your changes: " + MemberRows.stateOf(member));
         }
-        if (status.hasUnsent())
-            output.warn(
-                    "no member that takes the whole folder has your changes yet; they travel only while this machine's agent runs");
+        if (!status.hasUnsent()) return;
+        String unsent = "no member that takes the whole folder has your changes yet";
+        if (others.stream().anyMatch(member -> member.isHeldUp(status.unshared().published())))
+            throw new CommandFailure(
+                    ErrorCode.NOT_CURRENT,
+                    unsent,
+                    Advice.toRepeat("keep this machine's agent running, and repeat the command when they can go on"));
+        output.warn(unsent + "; they travel only while this machine's agent runs");
     }
 }

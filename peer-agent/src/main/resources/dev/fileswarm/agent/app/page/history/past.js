@@ -10,7 +10,7 @@ import { TaskDialog } from '/page/sharing/task.js';
 /**
  * @import { Version } from '/page/agent/types.js'
  * @typedef {{count: number, paths: string[]}} PathList
- * @typedef {{state: {version: Version, path: string, gapUntil: ?Version}, files: Record<'added' | 'replaced' | 'extra' | 'missing', PathList>}} Preview
+ * @typedef {{state: {version: Version, path: string, gapUntil: ?Version, newest: Version}, files: Record<'added' | 'replaced' | 'extra' | 'missing', PathList>}} Preview
  */
 
 const MAX_NAMED = 8;
@@ -27,15 +27,14 @@ export function RestoreToButton({ copy, folder = '' }) {
 
 /** @param {{copy: {artifact: string, path: string}, folder: string, onClose: () => void}} props */
 function RestoreToDialog({ copy, folder, onClose }) {
-  const [form, setForm] = useState({ time: localText(Date.now() - DAY_MILLIS), path: folder, problem: '' });
-  const [step, setStep] = useState(/** @type {'form' | 'preview' | {version: number, removesExtras: boolean}} */ ('form'));
-  const [startedAt] = useState(Date.now());
+  const [form, setForm] = useState({ time: localText(Date.now() - DAY_MILLIS), path: folder, problem: '', exact: '' });
+  const [step, setStep] = useState(/** @type {'form' | 'preview' | {version: number, removesExtras: boolean, before: Version}} */ ('form'));
   const title = `Restore ${printable(form.path || copy.artifact)} to an earlier time`;
 
   if (step === 'form') {
     /** @param {FormData} fields */
     const submit = (fields) => {
-      setForm({ time: String(fields.get('time')), path: String(fields.get('path')).replace(/^\/+|\/+$/g, ''), problem: '' });
+      setForm({ time: String(fields.get('time')), path: String(fields.get('path')).replace(/^\/+|\/+$/g, ''), problem: '', exact: '' });
       setStep('preview');
     };
     const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Preview</button>`;
@@ -48,7 +47,7 @@ function RestoreToDialog({ copy, folder, onClose }) {
   }
 
   // Listings show whole seconds, and a time that is copied from one means that row.
-  const past = { copy: { artifact: copy.artifact, folder: copy.path }, path: form.path, time: new Date(Date.parse(form.time) + 999).toISOString() };
+  const past = { copy: { artifact: copy.artifact, folder: copy.path }, path: form.path, time: form.exact || new Date(Date.parse(form.time) + 999).toISOString() };
   if (step === 'preview') {
     /** @param {string} problem */
     const reopen = (problem) => {
@@ -59,19 +58,27 @@ function RestoreToDialog({ copy, folder, onClose }) {
     /** @param {Preview} preview */
     function next({ state, files }) {
       if (files.missing.count > 0 || files.added.count + files.replaced.count + files.extra.count === 0) return { label: 'Choose again', run: () => reopen('') };
-      return { label: 'Restore', run: (/** @type {FormData} */ fields) => setStep({ version: state.version.number, removesExtras: fields.has('removesExtras') }) };
+      return { label: 'Restore', run: (/** @type {FormData} */ fields) => setStep({ version: state.version.number, removesExtras: fields.has('removesExtras'), before: state.newest }) };
     }
 
     const outcome = (/** @type {Preview} */ preview) => html`<${PastPreview} ...${preview} asked=${form.path} />`;
     return html`<${TaskDialog} key="preview" title=${title} route="history/past" request=${past} outcome=${outcome} next=${next} onRefusal=${{ 'not-in-history': reopen, 'file-not-found': reopen, 'file-refused': reopen }} onClose=${onClose} />`;
   }
 
+  const { before, ...confirmed } = step;
+
+  function undo() {
+    setForm({ ...form, exact: before.time });
+    setStep('preview');
+  }
+
+  const undoButton = html`<button type="button" onClick=${undo}>Undo…</button>`;
   /** @param {{tree: {extra: ?{files: PathList}}}} report */
   const outcome = ({ tree }) => html`
-    <${Notice} tone="success" title=${`Restored v${step.version}`}>This is a change like any other. To undo it, restore to ${moment(startedAt)}.<//>
+    <${Notice} tone="success" title=${`Restored v${step.version}`} actions=${undoButton}>This is a change like any other. To undo it, go back to v${before.number}.<//>
     ${tree.extra && tree.extra.files.count > 0 && html`<${Files} text="that the version lacks stay" list=${tree.extra.files} />`}
   `;
-  return html`<${TaskDialog} key="restore" title=${title} route="history/past/restore" request=${{ past, ...step }} outcome=${outcome} onClose=${onClose} />`;
+  return html`<${TaskDialog} key="restore" title=${title} route="history/past/restore" request=${{ past, ...confirmed }} outcome=${outcome} onClose=${onClose} />`;
 }
 
 /** @param {Preview & {asked: string}} props */

@@ -59,7 +59,7 @@ export function SelectionDialog({ artifact, reference, selection, action, onChoo
         ? html`<button type="button" class="quiet small twisty" aria-label=${`Entries of ${name}`} aria-expanded=${isOpen} onClick=${toggleOpen}>${isOpen ? '▾' : '▸'}</button>`
         : path && html`<span class="twisty"></span>`}
       <label class="option"><input type="checkbox" checked=${isTaken} indeterminate=${!isTaken && takenEntries > 0} onClick=${tick} /><bdi class="wrap">${name}</bdi></label>
-      ${!isFolder && html`<a href=${href(['browse', ...artifact.split('/')], placeOf(path))} aria-label=${`Open ${name}`}>Open</a>`}
+      ${!isFolder && html`<a href=${href(['browse', ...artifact.split('/'), path])} aria-label=${`Open ${name}`}>Open</a>`}
       <span class="muted when">${hidden > 0 && `${count(hidden, 'entry', 'entries')} not shown, `}${size(node.size)}</span>
     </li>`;
   }
