@@ -49,6 +49,53 @@ class SyncTeamPageTest {
         }
     }
 
+    @Test
+    void a_member_accepts_the_key_that_replaces_the_owners_lost_one() throws IOException {
+        Browser.require();
+        try (Network own = Network.start(folder);
+                Browser started = Browser.start(folder.resolve("browser"))) {
+            network = own;
+            browser = started;
+            Running lost = network.peer("sara");
+            network.peer("sam");
+            saras = network.folder("files/lab");
+            sams = folder.resolve("sams");
+            Files.writeString(saras.resolve("draft.md"), "first");
+            assertThat(network.home("sara")
+                            .run("sync", saras.toString(), "--with", "sam")
+                            .expect(0)
+                            .err())
+                    .contains("back up");
+            network.home("sam")
+                    .run("sync", sams.toString(), "sara/lab", "--wait")
+                    .expect(0);
+
+            lost.close();
+            String link = network.home("operator")
+                    .with("FILESWARM_OPERATOR_TOKEN", network.tracker().operatorToken())
+                    .run("admin", "invite", "--replace", "sara")
+                    .expect(0)
+                    .out()
+                    .strip();
+            Fileswarm second = network.home("second");
+            second.run("join", link, "--lost-key", "--yes").expect(0);
+            Path again = folder.resolve("again");
+            try (Running _ = BucketScenario.online(second, "sara")) {
+                second.run("sync", again.toString(), "sara/lab").expect(0);
+                Files.writeString(again.resolve("new.md"), "new");
+
+                openFolderOf("sam");
+                browser.click(".notice button", "Accept");
+                browser.await("dialog", "Accept the new key of sara?");
+                assertThat(sams.resolve("new.md")).doesNotExist();
+                browser.confirm("Accept");
+
+                awaitText(sams.resolve("new.md"), "new");
+                awaitText(again.resolve("draft.md"), "first");
+            }
+        }
+    }
+
     private void openFolderOf(String machine) {
         browser.open(network.home(machine)
                 .run("page", "--no-browser")
