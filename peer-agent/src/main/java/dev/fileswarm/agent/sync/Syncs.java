@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.KeyedLock;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
@@ -145,11 +146,27 @@ public final class Syncs implements AutoCloseable {
             if (report.problem() == null) report = loop.checkTeam();
             if (report.status().state() == WatchStatus.State.HELD || report.lacksSource())
                 report.status().warnings().forEach(warning -> listener.on(new AgentEvent.Warning(warning.text())));
+            if (selection != null && report.problem() == null) warnOfEmptyPart(loop, selection, listener);
             loop.export();
             if (former == null && report.problem() == null) noteLeftOut(loop, listener);
             if (former == null) noteUnstored(record, listener);
             return report.status();
         }
+    }
+
+    /** That is no error, since a colleague may be about to add the path. */
+    private static void warnOfEmptyPart(SyncLoop loop, PathSelection selection, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (!selection.hasPatterns()) return;
+        PathFilter filter = selection.filter();
+        boolean isEmpty = loop.call(session -> session.table
+                .below("")
+                .noneMatch(row -> row.head().exists()
+                        && filter.selects(row.path(), /* isFolder= */ false)
+                        && !row.head().isFolder()));
+        if (isEmpty)
+            listener.on(new AgentEvent.Warning(
+                    "the patterns match no file of " + loop.record().artifact() + " at present; check their spelling"));
     }
 
     private static void select(SyncLoop loop, PathSelection selection)

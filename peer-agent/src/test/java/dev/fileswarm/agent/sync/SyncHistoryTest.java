@@ -18,6 +18,8 @@ import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.protocol.content.ContentId;
@@ -27,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -89,6 +92,15 @@ class SyncHistoryTest extends SyncFixture {
                 .filteredOn(revision -> revision.version().number() <= early.number())
                 .noneMatch(PathRevision::restorable);
         assertThatThrownBy(() -> earlyText("ben")).hasMessageContaining("--share-history");
+        List<AgentEvent> events = new ArrayList<>();
+        FetchRequest aside = FetchRequest.toStream(early, "sub/b.txt", FetchOptions.DEFAULT)
+                .with(new FetchTarget(folder, "then", false), FetchOptions.DEFAULT);
+        assertThat(historyOf("ben")
+                        .preview((FetchRequest.Tree) aside, events::add)
+                        .missing()
+                        .count())
+                .isOne();
+        assertThat(events.toString()).contains("--share-history");
         assertThat(canFetchEarlyFile("ben")).isFalse();
 
         anna().sync(

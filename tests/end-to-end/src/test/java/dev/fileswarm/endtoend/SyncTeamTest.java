@@ -129,6 +129,15 @@ class SyncTeamTest {
             ben.run("sync", bens.toString(), "--wait").expect(0);
             assertThat(lab.resolve("articles/gone.md")).exists();
 
+            assertThat(ben.run("sync", bens.toString(), "--include", "artciles")
+                            .expect(0)
+                            .err())
+                    .contains("match no file");
+            assertThat(ben.run("sync", bens.toString(), "--include", "articles", "--wait")
+                            .expect(0)
+                            .err())
+                    .doesNotContain("match no file");
+
             anna.run("pause", lab.toString()).expect(0);
             Files.writeString(bens.resolve("articles/new.md"), "new");
             assertThat(ben.run("sync", bens.toString(), "--wait").expect(1).err())

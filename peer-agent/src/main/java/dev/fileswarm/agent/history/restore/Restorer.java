@@ -286,6 +286,9 @@ public final class Restorer {
             if (!excerpt.held().has(excerpt.index().outer(file))) missing.add(file.path());
             else (Files.exists(place, LinkOption.NOFOLLOW_LINKS) ? replaced : added).add(file.path());
         }
+        String limits = excerpt.held().team().map(TeamFiles::limits).orElse("");
+        if (!limits.isEmpty() && excerpt.missing(plan).findAny().isPresent())
+            listener.on(new AgentEvent.Note("some files cannot be had" + limits));
         FetchRequest.Tree keeping = (FetchRequest.Tree)
                 request.with(new FetchTarget(request.folderPath(), request.fileName(), false), request.options());
         Extras extras = exists
