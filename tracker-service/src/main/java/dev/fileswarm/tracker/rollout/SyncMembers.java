@@ -13,6 +13,7 @@ import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Page;
+import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,14 +23,17 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.annotation.Id;
+import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
 import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.query.Query;
 import org.springframework.stereotype.Component;
 
 /** Stores the reports of the machines that sync a tag. Each repeats its report every minute, so a lost one comes back by itself. */
 @Component
-class SyncMembers {
+class SyncMembers implements StoreIndexes {
+    private static final String REPORTS = "syncReports";
     private static final Duration MAX_SILENCE = Duration.ofMinutes(3);
 
     private final MongoOperations mongo;
@@ -38,7 +42,7 @@ class SyncMembers {
     private final Clock clock;
 
     /** The id is {@code OWNER/NAME:TAG/MEMBERSHIP}, so that the reports about a tag are adjacent. */
-    @Document("syncReports")
+    @Document(REPORTS)
     record Stored(@Id String id, String member, SyncMemberReport report, Instant since, Instant receivedAt) {}
 
     SyncMembers(MongoOperations mongo, TagLookup tags, Peers peers, Clock clock) {
@@ -46,6 +50,11 @@ class SyncMembers {
         this.tags = tags;
         this.peers = peers;
         this.clock = clock;
+    }
+
+    @Override
+    public List<On> indexes() {
+        return List.of(StoreIndexes.on(REPORTS, new Index("member", Sort.Direction.ASC)));
     }
 
     void accept(PeerInfo peer, TagId tag, SyncMemberReport report) {

@@ -42,6 +42,8 @@ final class BodyMaker {
             if (operation.id().equals("replaceKey")) return world.succession();
             if (operation.id().equals("reviewSuccession")) return Map.of("joinSecret", world.reviewSecret());
             if (operation.id().equals("putListing")) return listing(caller);
+            if (operation.id().equals("reportSync"))
+                return Map.of("state", "current", "version", 2, "hasAll", true, "keepsAll", random.nextBoolean());
             if (operation.id().equals("moveTag")) return signedMove(caller);
             if (operation.id().equals("setWriters"))
                 return TestWriters.request(caller, caller, World.ARTIFACT, 1 + random.nextInt(1_000), List.of());

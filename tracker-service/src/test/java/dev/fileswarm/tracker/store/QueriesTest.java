@@ -204,6 +204,11 @@ class QueriesTest {
                             List.of(rollout.item("live", "owner", "ben", "name", "big model", "tag", "stable")))
                     .is(204);
             peer.api().get("/api/v1/assignments").is(200);
+            String members = "/api/v1/syncs/ann/site/latest";
+            peer.api()
+                    .send("PUT", members, body("state", "current", "version", 1, "hasAll", true, "keepsAll", true))
+                    .is(204);
+            peer.api().get(members).is(200);
         }
         rollout.retry(owner.api()).is(200);
         for (TestPeer peer : List.of(owner, subscribers.getLast())) {
