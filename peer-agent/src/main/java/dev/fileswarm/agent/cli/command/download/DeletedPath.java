@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -42,10 +43,11 @@ record DeletedPath(Invocation invocation, LocalPath local, String typed) {
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
                 Advice list = Advice.of("list its earlier states: ").command("versions " + ShellWord.printable(typed));
-                // For a sync, the agent says whom it has asked.
-                if (agent.trees().watches().stream()
-                        .anyMatch(watch -> watch.sync() != null
-                                && watch.path().equals(local.copy().path())))
+                // For a sync, the agent says whom it has asked. That is no help if the file is there.
+                if (!Files.isRegularFile(local.place())
+                        && agent.trees().watches().stream()
+                                .anyMatch(watch -> watch.sync() != null
+                                        && watch.path().equals(local.copy().path())))
                     throw e.reworded(String.valueOf(e.getMessage()), list);
                 throw new CommandFailure(
                         ErrorCode.NOT_IN_HISTORY,
