@@ -48,7 +48,7 @@ x-tracker: &tracker
     dockerfile: docker/Dockerfile
     target: tracker
     args: &build-args
-      BUILD_IMAGE: ${FILESWARM_MAVEN_IMAGE:-maven:3-eclipse-temurin-25}
+      BUILD_IMAGE: ${FILESWARM_MAVEN_IMAGE:-maven:3.10-eclipse-temurin-25}
       RUNTIME_IMAGE: ${FILESWARM_JAVA_IMAGE:-debian:stable-slim}
       MAVEN_OPTIONS: ${FILESWARM_MAVEN_OPTIONS:-}
   command:

@@ -34,14 +34,14 @@
 
         <spring-boot.version>4.2.1</spring-boot.version>
         <spring-modulith.version>2.1.1</spring-modulith.version>
-        <bucket4j.version>8.21.0</bucket4j.version>
-        <springdoc.version>3.3.1</springdoc.version>
+        <bucket4j.version>8.24.0</bucket4j.version>
+        <springdoc.version>3.4.0</springdoc.version>
         <!-- The version that springdoc uses. -->
-        <swagger-annotations.version>2.2.55</swagger-annotations.version>
+        <swagger-annotations.version>3.0.0</swagger-annotations.version>
         <mongo-java-server.version>1.47.0</mongo-java-server.version>
         <bouncycastle.version>1.87</bouncycastle.version>
         <picocli.version>4.7.7</picocli.version>
-        <jline.version>4.7.0</jline.version>
+        <jline.version>4.7.1</jline.version>
         <okhttp.version>5.5.1</okhttp.version>
         <javalin.version>7.3.0</javalin.version>
         <!-- After a kill, 2.5.252 loses synced commits in a file whose space has been reused. CatalogueTest detects that. -->
@@ -50,23 +50,23 @@
         <commons-compress.version>1.28.0</commons-compress.version>
         <commons-io.version>2.22.0</commons-io.version>
         <zstd-jni.version>1.6.0-3</zstd-jni.version>
-        <aws-sdk.version>2.61.7</aws-sdk.version>
+        <aws-sdk.version>2.61.10</aws-sdk.version>
         <!-- The WebJars from 10.26.6 to 10.28.0 have CVE-2026-22028. -->
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
-        <axe-core.version>4.11.1</axe-core.version>
+        <axe-core.version>4.14.1</axe-core.version>
         <qrcodegen.version>1.8.0</qrcodegen.version>
         <archunit.version>1.5.1</archunit.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <commonmark.version>0.33.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
-        <error-prone.version>2.53.0</error-prone.version>
+        <error-prone.version>2.54.0</error-prone.version>
         <nullaway.version>0.14.4</nullaway.version>
 
+        <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
         <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-        <!-- 3.16.0 recompiles every module when `verify` follows `test`, because the protocol's jar then replaces its folder. -->
-        <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
-        <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+        <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+        <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
         <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
         <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
@@ -74,9 +74,8 @@
         <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
         <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
         <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
-        <!-- Later versions of these two do not run on Maven 3.8. -->
-        <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
-        <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+        <license-maven-plugin.version>2.11.0</license-maven-plugin.version>
+        <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
 
         <!-- The tier to run, as a JUnit tag expression. The profiles slow, all and long change it. -->
         <test.tags>!slow</test.tags>
@@ -130,7 +129,7 @@
             </dependency>
             <dependency>
                 <groupId>io.swagger.core.v3</groupId>
-                <artifactId>swagger-annotations-jakarta</artifactId>
+                <artifactId>swagger-annotations</artifactId>
                 <version>${swagger-annotations.version}</version>
             </dependency>
             <dependency>
@@ -455,6 +454,24 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <plugin>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>${maven-enforcer-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireMavenVersion>
+                                    <version>3.10</version>
+                                </requireMavenVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- Whatever JDK runs Maven, a JDK 25 compiles and tests. -->
             <plugin>
                 <artifactId>maven-toolchains-plugin</artifactId>

@@ -7,8 +7,8 @@ updates:
     groups:
       libraries:
         update-types: [minor, patch]
-        # Each of these gets its own pull request. The formatter may change every source; pom.xml has the reasons for the others.
-        exclude-patterns: ["com.palantir.javaformat:*", "com.h2database:*", "org.codehaus.mojo:*"]
+        # Each of these gets its own pull request. The formatter may change every source; pom.xml has the reason for H2.
+        exclude-patterns: ["com.palantir.javaformat:*", "com.h2database:*"]
 
   - package-ecosystem: github-actions
     directory: /

@@ -16,7 +16,7 @@ in_turn() {
 
 # run_maven ARGUMENT...: runs Maven on both programs with the JDK in $java_home, and prints its progress and errors. Call it in_turn.
 run_maven() {
-    command -v mvn >/dev/null || die "cannot build: mvn is not on the PATH. Install Maven 3.8 or later."
+    command -v mvn >/dev/null || die "cannot build: mvn is not on the PATH. Install Maven 3.10 or later."
     build_log=$root/target/build.log
     case " $* " in *" -Dmaven.main.skip "*) skips_sources=1 ;; *) skips_sources= ;; esac
     {

@@ -4,7 +4,7 @@
 #   docker build -f docker/Dockerfile --target peer    -t fileswarm-peer    .
 #
 # BUILD_IMAGE has Maven and a JDK 25. RUNTIME_IMAGE needs glibc and bash, but no Java.
-ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
+ARG BUILD_IMAGE=maven:3.10-eclipse-temurin-25
 ARG RUNTIME_IMAGE=debian:stable-slim
 
 FROM ${BUILD_IMAGE} AS build

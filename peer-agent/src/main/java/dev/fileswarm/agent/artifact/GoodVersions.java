@@ -21,6 +21,7 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Phase;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +100,7 @@ final class GoodVersions {
             if (version != null && later.add(version.tree()) && history.isRolledBack(move))
                 rolledBack.add(ArtifactVersion.of(version));
         }
-        return rolledBack;
+        return Collections.unmodifiableList(rolledBack);
     }
 
     /** Whether the move's rollout has steps of its strategy left, or is halted. */

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -156,7 +157,7 @@ final class WriterJob implements AutoCloseable {
         }
         Map<String, String> settings = new HashMap<>();
         for (String key : NETWORK_SETTINGS) caller.config().text(key).ifPresent(value -> settings.put(key, value));
-        return settings;
+        return Collections.unmodifiableMap(settings);
     }
 
     /** The name is random, so that jobs can run side by side. */

@@ -32,6 +32,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -164,7 +165,7 @@ public final class TrackerLookups implements LookupService {
         }
         for (FileRow row : FileRow.preferServed(rows))
             found.put(row.content(), new OfferedFile(row.content(), row.name(), false));
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     private void addByPrefix(Map<String, OfferedFile> found, String prefix) throws AgentException, IOException {

@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.shared.Caller;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public class RolloutLookup {
                 .ifPresent(assignment -> blocks.sightsOf(access.readersAmong(
                                 subscribers, assignment.tag().audience()))
                         .forEach((reader, sight) -> views.put(reader, assignments.view(assignment, reader, sight))));
-        return views;
+        return Collections.unmodifiableMap(views);
     }
 
     /** The current rollout as a reader sees it. Empty if the tag does not exist. */

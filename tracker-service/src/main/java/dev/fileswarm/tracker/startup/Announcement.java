@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,7 @@ record Announcement(
         List<String> lines = new ArrayList<>();
         if (certificate == null) lines.add(line("join secret", joinSecret));
         if (certificate != null || options.advertised() != null) lines.add(line("join link", link(publicUrl())));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Returns a line for each further address of a tracker that listens on all of them. */
@@ -156,7 +157,7 @@ record Announcement(
             lines.add(line("or via " + address.interfaceName(), withLinks ? link(url) : url));
         }
         lines.add(line("", "(use --advertise ADDRESS to choose one)"));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Returns the line that sets up a new machine, if this tracker has an agent to serve and other machines can reach it. */

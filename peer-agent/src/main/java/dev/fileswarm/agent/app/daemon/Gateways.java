@@ -54,6 +54,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -219,7 +220,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                 problems.add(new TrustProblem(name.value(), /* registered= */ false));
             }
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     @Override

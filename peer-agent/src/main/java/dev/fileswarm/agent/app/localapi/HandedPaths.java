@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -81,7 +82,7 @@ record HandedPaths(
         if (argument instanceof FetchRequest fetch) {
             List<String> paths = new ArrayList<>(fetch.options().reuse());
             paths.addFirst(fetch.target().toString());
-            return paths;
+            return Collections.unmodifiableList(paths);
         }
         if (argument instanceof PushRequest push)
             return push.reuse() == null ? List.of(push.path()) : List.of(push.path(), push.reuse());

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.PeerShare;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +81,7 @@ final class DownloadMeter {
         details.add(amount);
         if (progress.files() != null) details.add(progress.files() + "/" + progress.totalFiles() + " files");
         details.add(Count.of(progress.peers().size(), "machine"));
-        return details;
+        return Collections.unmodifiableList(details);
     }
 
     private static String awaited(List<PeerShare> peers) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ final class ProcessorCounters {
         try {
             for (Path file : files)
                 words.addAll(List.of(Files.readString(file).strip().split("\\s+", -1)));
-            return words;
+            return Collections.unmodifiableList(words);
         } catch (IOException e) {
             return List.of();
         }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -72,9 +73,9 @@ final class ExistingTarget {
                 if (!mayLack || difference.kind() != Difference.Kind.MISSING) found.add(difference);
                 if (found.size() > PathList.MAX_NOTED) throw new TooManyDifferences();
             });
-            return found;
+            return Collections.unmodifiableList(found);
         } catch (TooManyDifferences e) {
-            return found;
+            return Collections.unmodifiableList(found);
         }
     }
 }

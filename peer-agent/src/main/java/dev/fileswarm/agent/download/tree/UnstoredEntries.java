@@ -7,6 +7,7 @@ import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +37,6 @@ public final class UnstoredEntries {
             notes.add(
                     "a name that Windows forbids has a placeholder character here, and stays as it is on the other machines: "
                             + respelled.names(MAX_NAMED));
-        return notes;
+        return Collections.unmodifiableList(notes);
     }
 }

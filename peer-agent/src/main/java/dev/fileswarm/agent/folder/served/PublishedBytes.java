@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,11 +50,11 @@ public final class PublishedBytes implements LocalBytes {
             TreeEntry.File file = lease.files().index().findEqual(wanted).orElse(null);
             List<FileBytes> places = new ArrayList<>();
             tree.originals().find(wanted).ifPresent(places::add);
-            if (file == null) return places;
+            if (file == null) return Collections.unmodifiableList(places);
             Optional<Path> unchanged = onDisk ? lease.files().findUnchanged(file) : Optional.empty();
             if (unchanged.isPresent()) places.add(FileBytes.whileUnchanged(unchanged.get()));
             if (tree.isCached()) tree.cache().find(lease.files(), file).ifPresent(places::add);
-            return places;
+            return Collections.unmodifiableList(places);
         } catch (IOException | UncheckedIOException e) {
             return List.of(); // the copy was withdrawn meanwhile
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.folder.served;
 
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,7 +38,7 @@ final class RecentVersions {
         }
         // Versions can share an index or a cut list, also across artifacts.
         byArtifact.values().forEach(kept -> kept.forEach(displaced::removeAll));
-        return displaced;
+        return Collections.unmodifiableSet(displaced);
     }
 
     void release(Set<Path> version) {

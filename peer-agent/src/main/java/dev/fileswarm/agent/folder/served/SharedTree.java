@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -286,7 +287,7 @@ public final class SharedTree implements ContentSource {
                     ? List.of()
                     : ChunkSet.all(body.chunkCount()).stream().toList();
         List<ChunkIndex> overlapping = BodyRange.chunksOf(body, file).toList();
-        if (!mayServeFromCache()) return overlapping;
+        if (!mayServeFromCache()) return Collections.unmodifiableList(overlapping);
 
         List<ChunkIndex> uncached = new ArrayList<>();
         for (ChunkIndex chunk : overlapping) {
@@ -295,7 +296,7 @@ public final class SharedTree implements ContentSource {
             if (!cache.covers(open, Math.max(start, file.bodyOffset()), Math.min(end, file.bodyEnd())))
                 uncached.add(chunk);
         }
-        return uncached;
+        return Collections.unmodifiableList(uncached);
     }
 
     /** Of several suspects only one may be at fault, so only the chunk is withdrawn until the next {@link #check}. */

@@ -15,6 +15,7 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,7 +92,7 @@ public final class Exchange {
             }
             segments.add(segment);
         }
-        return segments;
+        return Collections.unmodifiableList(segments);
     }
 
     private static Optional<String> decode(String encoded) {

@@ -17,6 +17,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +81,7 @@ final class CheckoutFiles implements LocalBytes, Closeable {
             equal.addAll(index.filesIn(offsets[(int) sorted[at]], 1));
         equal.removeIf(file -> !file.content().equals(wanted.content())
                 || index.outerPath(file.path()).equals(wanted.path()));
-        return equal;
+        return Collections.unmodifiableList(equal);
     }
 
     private long[] byContent() {

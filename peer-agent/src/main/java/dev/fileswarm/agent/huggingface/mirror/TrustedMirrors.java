@@ -12,6 +12,7 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,7 @@ final class TrustedMirrors {
                 unknown = e;
             }
         }
-        if (!allowing.isEmpty()) return allowing;
+        if (!allowing.isEmpty()) return Collections.unmodifiableList(allowing);
         if (unknown != null) throw unknown;
         if (refusing.isEmpty()) return List.of();
         throw new MirrorException(

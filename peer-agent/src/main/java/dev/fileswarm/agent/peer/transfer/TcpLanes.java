@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -253,7 +254,7 @@ final class TcpLanes {
         lanes.forEach((route, lane) -> {
             if (condition.test(lane)) routes.add(route);
         });
-        return routes;
+        return Collections.unmodifiableList(routes);
     }
 
     private void locked(Runnable step) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -269,7 +270,7 @@ public final class TestTree {
     }
 
     private List<Entry> ordered() {
-        if (!isSorted) return entries;
+        if (!isSorted) return Collections.unmodifiableList(entries);
         return entries.stream()
                 .sorted((left, right) -> Arrays.compareUnsigned(sortKey(left), sortKey(right)))
                 .toList();

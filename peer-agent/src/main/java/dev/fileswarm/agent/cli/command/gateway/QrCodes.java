@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.output.Style;
 import io.nayuki.qrcodegen.DataTooLongException;
 import io.nayuki.qrcodegen.QrCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Draws QR codes with block characters, two modules to a character. */
@@ -33,6 +34,6 @@ final class QrCodes {
             }
             lines.add(Style.WHITE_ON_BLACK.of(line.toString()));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 }

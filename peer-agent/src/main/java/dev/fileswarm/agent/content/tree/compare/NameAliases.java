@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class NameAliases {
                 if (areOneEntry(path, other)) aliases.put(path, other);
             }
         }
-        return aliases;
+        return Collections.unmodifiableMap(aliases);
     }
 
     /** The paths must have the same {@linkplain NameCollision#keyOf key}. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -197,7 +198,7 @@ public final class MissingShards {
     /** Empty for a file that is no such index. */
     private static Set<String> shardsNamedIn(Path index) {
         Set<String> names = new HashSet<>();
-        if (!Files.isRegularFile(index)) return names;
+        if (!Files.isRegularFile(index)) return Collections.unmodifiableSet(names);
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), index)) {
             json.nextToken();
             for (String key = json.nextName(); key != null; key = json.nextName()) {
@@ -210,7 +211,7 @@ public final class MissingShards {
                 if (name == null) break;
                 if (!name.contains("/")) names.add(name);
             }
-            return names;
+            return Collections.unmodifiableSet(names);
         } catch (JacksonException e) {
             return Set.of();
         }

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -170,7 +171,7 @@ public final class UpdatePlan {
         Map<String, TreeEntry> dropped = new HashMap<>();
         for (Map.Entry<String, String> paths : respellings.entrySet())
             former.index().find(paths.getKey()).ifPresent(entry -> dropped.put(paths.getValue(), entry));
-        return dropped;
+        return Collections.unmodifiableMap(dropped);
     }
 
     private Stream<String> paths(Predicate<EntryPair> condition) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http.upload;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -26,7 +27,7 @@ record Shortage(long files, long linkBytes, long diskBytes) {
             if (ifSpared.isNone()) left = ifSpared;
             else chosen.add(held.part());
         }
-        return chosen;
+        return Collections.unmodifiableList(chosen);
     }
 
     /** Returns what is still lacking once a part is gone. */

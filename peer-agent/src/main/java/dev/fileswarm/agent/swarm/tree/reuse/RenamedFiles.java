@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -100,6 +101,6 @@ final class RenamedFiles {
         List<PlacedNumber> numbers = numbersOf(file);
         if (!numbers.isEmpty()) keys.add(Objects.hash(numbers.getLast().digitsHash(), file.sizeBytes()));
         keys.add(Long.hashCode(file.sizeBytes()));
-        return keys;
+        return Collections.unmodifiableList(keys);
     }
 }
