@@ -162,7 +162,7 @@ class Cluster:
     def libtorrent(self, tree: Path, receivers: range) -> float:
         """Seconds from asking all receivers until the last has verified the tree. Making the torrent is not timed."""
 
-        def start(host: int) -> "subprocess.Popen[str]":
+        def start(host: int) -> subprocess.Popen[str]:
             folder, role = (tree.parent, "seed") if host == PUBLISHER else (self.into(host), "fetch")
             script = Path(HERE, "libtorrent_peer.py")
             command = self.on(host, "/usr/bin/python3", script, self.network.address(host), folder, role, tree)

@@ -86,7 +86,7 @@ class Syncthing:
             <gui enabled="true"><address>127.0.0.1:{API_PORT}</address><apikey>{API_KEY}</apikey></gui>
             <options>{options}</options></configuration>"""
 
-    def start(self, host: int) -> "subprocess.Popen[bytes]":
+    def start(self, host: int) -> subprocess.Popen[bytes]:
         (self.home(host) / "config.xml").write_text(self.config(host))
         words = ("syncthing", "serve", "--no-browser", "--no-restart", "--no-upgrade", f"--home={self.home(host)}")
         return subprocess.Popen(self.hosts.on(host, *words), stdout=subprocess.DEVNULL)

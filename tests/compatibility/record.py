@@ -16,7 +16,7 @@ import sys
 import time
 import urllib.request
 import zipfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -174,7 +174,7 @@ def copy_state(output: Path) -> None:
             entry |= {"inode": status.st_ino, "changedNanos": status.st_ctime_ns}
         attributes[str(name)] = entry
     recording = {
-        "recordedAt": datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ"),
+        "recordedAt": datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
         "peersFolder": str(peers),
         "modifiedNanos": modified,
         "attributes": attributes,

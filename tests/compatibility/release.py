@@ -54,7 +54,7 @@ class Release:
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}
 
-    def with_variables(self, **variables: str) -> "Release":
+    def with_variables(self, **variables: str) -> Release:
         other = copy.copy(self)
         other.environment = self.environment | variables
         return other

@@ -6,10 +6,9 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 Json = dict[str, Any]
-T = TypeVar("T")
 TIMEOUT_SECONDS = 300
 
 
@@ -22,7 +21,7 @@ def expect(actual: object, expected: object, what: str) -> None:
         raise Failure(f"{what}: expected {expected!r}, but found {actual!r}")
 
 
-def wait_for(what: str, condition: Callable[[], T]) -> T:
+def wait_for[T](what: str, condition: Callable[[], T]) -> T:
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while not (result := condition()):
         if time.monotonic() > deadline:

@@ -6,12 +6,12 @@ import os
 import re
 import shutil
 import tempfile
+import tomllib
 import unittest
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
-import tomllib
 import yaml  # type: ignore[import-untyped]
 from cluster import Failure, Json, run
 from fake_api import listening, serving
@@ -38,13 +38,13 @@ class Rendered:
         text = run(*command, *options, stdin=json.dumps(values).encode())
         self.objects: list[Json] = [each for each in yaml.safe_load_all(text) if each]
 
-    def upgraded(self, **values: object) -> "Rendered":
+    def upgraded(self, **values: object) -> Rendered:
         """Renders the chart in a cluster that has these objects."""
         with serving(*self.objects) as url:
             options = "--is-upgrade", "--dry-run=server", "--disable-openapi-validation"
             return Rendered(*options, f"--kubeconfig={os.devnull}", f"--kube-apiserver={url}", **values)
 
-    def without_namespace(self, name: str) -> "Rendered":
+    def without_namespace(self, name: str) -> Rendered:
         """Its objects are moved, so that the fake API still knows their kinds."""
         rest = copy.deepcopy(self)
         for each in rest.objects:
