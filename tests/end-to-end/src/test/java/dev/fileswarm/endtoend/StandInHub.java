@@ -246,7 +246,7 @@ final class StandInHub implements AutoCloseable {
         if (data == null) return Map.of("type", "directory", "path", path, "size", 0, "oid", blobId(bytes(path)));
         Map<String, Object> entry = new HashMap<>(Map.of("type", "file", "path", path, "size", data.length));
         addHashes(entry, path, data, "oid", "oid");
-        return entry;
+        return Map.copyOf(entry);
     }
 
     private static Map<String, Object> sibling(Map.Entry<String, byte[]> file) {
