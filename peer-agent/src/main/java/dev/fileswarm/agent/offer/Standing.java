@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,10 @@ import org.slf4j.LoggerFactory;
 public final class Standing implements PresenceListener {
     private static final Logger log = LoggerFactory.getLogger(Standing.class);
 
+    /** Two heartbeats. The calls to a tracker that hangs take far longer to give up. */
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+
+    private final LongSupplier nanoClock;
     private final SessionKeeper sessions;
     private final AgentLog people;
     private final OfferSync offers;
@@ -31,9 +36,11 @@ public final class Standing implements PresenceListener {
     private volatile String state = AgentStatus.SIGNING_IN;
     private volatile TrackerException refusal;
     private volatile boolean isOnline;
+    private volatile long answeredNanos;
     private boolean isDuplicateReported; // since the last sign-in
 
-    public Standing(SessionKeeper sessions, AgentLog people, OfferSync offers, BanList bans) {
+    public Standing(SessionKeeper sessions, AgentLog people, OfferSync offers, BanList bans, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.sessions = sessions;
         this.people = people;
         this.offers = offers;
@@ -48,7 +55,8 @@ public final class Standing implements PresenceListener {
 
     /** For people: connected, or why not. */
     public String state() {
-        return state;
+        boolean isSilent = isOnline && nanoClock.getAsLong() - answeredNanos > LONGEST_SILENCE.toNanos();
+        return isSilent ? "away: the tracker is not answering" : state;
     }
 
     public boolean isOnline() {
@@ -140,6 +148,7 @@ public final class Standing implements PresenceListener {
     }
 
     private void connected() {
+        answeredNanos = nanoClock.getAsLong();
         isOnline = true;
         refusal = null;
         state = AgentStatus.CONNECTED;

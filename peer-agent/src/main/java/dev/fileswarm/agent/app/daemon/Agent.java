@@ -149,7 +149,7 @@ public final class Agent implements AgentService, AutoCloseable {
             FileHashes fileHashes = opened.add(new FileHashes(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
             this.sharedFiles = opened.add(new SharedFiles(catalogue, library, sharing));
             OfferSync offers = new OfferSync(tracker, settings.name(), sharedFiles);
-            this.standing = new Standing(sessions, told, offers, bans);
+            this.standing = new Standing(sessions, told, offers, bans, System::nanoTime);
             told.useNames(names::of);
             Timers timers = opened.add(Timers.start("agent timers"));
             Meetings meetings = new Meetings();

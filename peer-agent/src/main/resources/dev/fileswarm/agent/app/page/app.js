@@ -112,10 +112,11 @@ function ConnectionLost({ error }) {
 }
 
 /** @param {{agent: AgentState, isLost: boolean}} props */
-function Status({ agent: { isConnected, traffic }, isLost }) {
+function Status({ agent: { isConnected, status, traffic }, isLost }) {
   if (isLost) return html`<${Badge} tone="danger">Stopped<//>`;
+  const absence = status.trackerState.endsWith('not answering') ? 'Tracker not answering' : 'Offline';
   return html`<div class="agent-status">
-    <${Badge} tone=${isConnected ? 'success' : 'warning'}>${isConnected ? 'Online' : 'Offline'}<//>
+    <${Badge} tone=${isConnected ? 'success' : 'warning'}>${isConnected ? 'Online' : absence}<//>
     <span class="rate">
       <${Icon} name="arrow-down" /><span class="visually-hidden">Download</span> ${rate(traffic.downBytesPerSecond)}
     </span>
