@@ -45,6 +45,11 @@ public final class FakeAssignments {
         return ((Number) move.get("counter")).longValue();
     }
 
+    /** Assigns the tag to nobody, as after its artifact has become private for other machines. */
+    public synchronized void hide(String tag) {
+        assignments.remove(tag);
+    }
+
     /** The entries that the peer has registered last; null if it never has. */
     public synchronized Object subscriptionsOf(String peer) {
         return subscriptions.get(peer);

@@ -3,8 +3,12 @@ package dev.fileswarm.tracker.rollout;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.tracker.artifact.Audience;
+import dev.fileswarm.tracker.artifact.ReadAccess;
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -12,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -21,10 +26,12 @@ import org.springframework.stereotype.Service;
 public class MemberRollouts {
     private final SubscriptionStore subscriptions;
     private final ReportStore reports;
+    private final ReadAccess access;
 
-    MemberRollouts(SubscriptionStore subscriptions, ReportStore reports) {
+    MemberRollouts(SubscriptionStore subscriptions, ReportStore reports, ReadAccess access) {
         this.subscriptions = subscriptions;
         this.reports = reports;
+        this.access = access;
     }
 
     /** A member's last report about one tag. */
@@ -51,16 +58,39 @@ public class MemberRollouts {
                 .collect(Collectors.toMap(SubscriptionsDocument::peer, SubscriptionsDocument::items));
     }
 
+    /** The tracker takes no reports from a member that cannot read the artifact, so its last one does not say how it stands. */
     public List<LastReport> reportsOf(PeerInfo member) {
-        return reports.ofMember(Membership.of(member).text()).stream()
-                .map(stored -> new LastReport(
-                        stored.rollout(),
-                        stored.report().state().toString(),
-                        stored.report().liveVersion(),
-                        stored.report().reason(),
-                        stored.updatedAt(),
-                        stored.report().health()))
+        List<ReportDocument> all = reports.ofMember(Membership.of(member).text());
+        Function<ArtifactId, Audience> audiences = access.audiencesOf(
+                all.stream().map(MemberRollouts::artifactOf).distinct().toList());
+        return all.stream()
+                .map(stored ->
+                        audiences.apply(artifactOf(stored)).includes(member) ? asReported(stored) : asShutOut(stored))
                 .sorted(Comparator.comparing(LastReport::tag))
                 .toList();
+    }
+
+    private static ArtifactId artifactOf(ReportDocument stored) {
+        return TagId.parse(stored.rollout()).artifact();
+    }
+
+    private static LastReport asReported(ReportDocument stored) {
+        return new LastReport(
+                stored.rollout(),
+                stored.report().state().toString(),
+                stored.report().liveVersion(),
+                stored.report().reason(),
+                stored.updatedAt(),
+                stored.report().health());
+    }
+
+    private static LastReport asShutOut(ReportDocument stored) {
+        return new LastReport(
+                stored.rollout(),
+                "waiting",
+                stored.report().liveVersion(),
+                "not a reader of this private artifact",
+                stored.updatedAt(),
+                null);
     }
 }

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,20 +78,31 @@ public final class SubscriptionStatuses {
     private SubscriptionStatus statusOf(
             FolderWorker follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
         WorkerStatus status = follower.status();
-        SubscriberProgress withoutGoal = artifacts.grants().isRevoked(follower.reference())
-                ? SubscriberProgress.waiting(Reasons.noLongerReader(follower.reference()))
-                : unassigned;
         return subscriptions.status(
                 follower.subscription(),
                 follower.reference().name(),
                 follower.settledVersion().orElse(null),
                 status.wantedVersion(),
                 status.readyVersion(),
-                Objects.requireNonNullElse(status.progress(), withoutGoal),
+                Objects.requireNonNullElseGet(
+                        status.progress(),
+                        () -> whyWithoutGoal(follower)
+                                .map(SubscriberProgress::waiting)
+                                .orElse(unassigned)),
                 follower.leftovers(),
                 follower instanceof Archiver archiver ? archiver.archivedVersions() : List.of(),
                 status.attachments(),
                 status.serving());
+    }
+
+    private Optional<String> whyWithoutGoal(FolderWorker follower) {
+        Reference tag = follower.reference();
+        if (artifacts.grants().isRevoked(tag)) return Optional.of(Reasons.noLongerReader(tag));
+        Subscription subscription = follower.subscription();
+        boolean wasAssigned = follower.settledVersion().isPresent()
+                && !subscription.pinsVersion()
+                && !known.hasLostState(subscription);
+        return wasAssigned && sync.problem() == null ? Optional.of(Reasons.noLongerListed(tag)) : Optional.empty();
     }
 
     private Advice whyUnassigned(Subscription subscription) {

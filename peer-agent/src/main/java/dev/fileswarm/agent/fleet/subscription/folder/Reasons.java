@@ -56,6 +56,13 @@ public final class Reasons {
         return plain.substring(0, Character.isLowSurrogate(plain.charAt(maxLength)) ? maxLength - 1 : maxLength);
     }
 
+    /** The tracker hides a private artifact from other machines, so they cannot tell it from a removed one. */
+    public static String noLongerListed(Reference tag) {
+        return "this machine is not a reader of " + tag.artifact()
+                + ", or the tag was removed; it keeps its files, and follows again if " + tag.owner()
+                + " adds it or pushes again";
+    }
+
     public static String noLongerReader(Reference tag) {
         return "this machine is no longer a reader of " + tag.withSelector(Reference.Tag.LATEST)
                 + "; it keeps its files, and follows again if " + tag.owner() + " adds it";

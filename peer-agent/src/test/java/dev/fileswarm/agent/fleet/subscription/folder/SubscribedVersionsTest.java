@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.State;
@@ -72,6 +73,20 @@ class SubscribedVersionsTest extends SubscriberFixture {
 
         assertThat(agents.agent("ben").subscriptions().statuses().awaitWhyEmpty(subscription))
                 .isEmpty();
+    }
+
+    @Test
+    void a_subscriber_that_is_left_out_of_the_readers_is_not_told_that_nothing_was_pushed() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+
+        tracker.hide(APP);
+        restartBen();
+
+        SubscriptionStatus status =
+                await(one -> String.valueOf(one.progress().reason()).contains("not a reader of anna/app"));
+        assertThat(status.progress().state()).isEqualTo(State.WAITING);
+        assertThat(current()).isEqualTo("one");
     }
 
     @Test
