@@ -1,6 +1,8 @@
 // Modal dialogs. The browser's <dialog> traps the focus, closes on Escape and restores the focus afterwards.
 
-import { html, useId, useLayoutEffect, useRef } from './preact.js';
+import { ProblemContext, isRepeatedClick, useAction } from './action.js';
+import { html, useContext, useId, useLayoutEffect, useRef, useState } from './preact.js';
+import { Notice } from './status.js';
 import { Store, useStore } from './store.js';
 
 /** @import { Ref, View } from './preact.js' */
@@ -19,20 +21,26 @@ import { Store, useStore } from './store.js';
 const pending = new Store(/** @type {(Question & {resolve: (answer: Answer) => void}) | null} */ (null));
 
 /**
- * A dialog that is open while it is mounted.
+ * A dialog that is open while it is mounted. If its submission or one of its action buttons fails, it keeps its fields and shows why.
  *
  * @param {object} props
  * @param {string} props.title
  * @param {() => void} props.onClose called on Escape; must unmount the dialog
- * @param {(fields: FormData) => void} [props.onSubmit] called on Enter in a field and by a submit button
+ * @param {(fields: FormData) => unknown} [props.onSubmit] called on Enter in a field and by a submit button, but not while its promise is pending
+ * @param {string} [props.problem] the failure that has led back to this dialog
  * @param {View} props.actions the buttons
  * @param {boolean} [props.wide]
  * @param {View} props.children
  */
-export function Dialog({ title, onClose, onSubmit, actions, wide = false, children }) {
+export function Dialog({ title, onClose, onSubmit, problem: formerProblem = '', actions, wide = false, children }) {
   /** @type {Ref<HTMLDialogElement>} */
   const dialog = useRef(null);
   const titleId = useId();
+  const [problem, setProblem] = useState(formerProblem);
+  const reportOutside = useContext(ProblemContext);
+  // The user may have closed the dialog while the action ran.
+  const report = (/** @type {string} */ text) => (dialog.current?.open ? setProblem(text) : reportOutside(text));
+  const [isBusy, run] = useAction(report);
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
@@ -42,18 +50,29 @@ export function Dialog({ title, onClose, onSubmit, actions, wide = false, childr
   /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
   function submit(event) {
     event.preventDefault();
-    onSubmit?.(new FormData(event.currentTarget));
+    const fields = new FormData(event.currentTarget);
+    if (onSubmit) run(() => onSubmit(fields));
   }
 
   return html`
     <dialog ref=${dialog} class=${wide ? 'wide' : undefined} aria-labelledby=${titleId} onCancel=${onClose} onClick=${contain} onKeyDown=${contain}>
       <form onSubmit=${submit}>
         <h2 id=${titleId} class="wrap">${title}</h2>
-        <div class="dialog-body stack">${children}</div>
-        <div class="dialog-actions">${actions}</div>
+        <${ProblemContext.Provider} value=${report}>
+          <div class="dialog-body stack">${children}</div>
+          ${problem && html`<div class="dialog-problem wrap"><${Notice} tone="danger">${problem}<//></div>`}
+          <div class="dialog-actions" aria-busy=${isBusy} onClickCapture=${ignoreRepeatedClick}>${actions}</div>
+        <//>
       </form>
     </dialog>
   `;
+}
+
+/** @param {MouseEvent} event */
+function ignoreRepeatedClick(event) {
+  if (!isRepeatedClick(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
 /**

@@ -96,6 +96,15 @@ export function ago(instant) {
 }
 
 /**
+ * @param {{content: string, name: string}} offer
+ * @returns {string} a command that names the file by its content id, which is unambiguous, and saves it under this offer's name
+ */
+export function offerCommand({ content, name }) {
+  // A peer chose the name, and -o would accept a hidden one such as .bashrc.
+  return `fileswarm get ${content} -o ${shellWord(name.replace(/^\./, '_.').replace(/^[-@~]/, './$&'))}`;
+}
+
+/**
  * @param {string} text
  * @returns {string} the text as one word of a POSIX shell command, quoted if necessary
  */

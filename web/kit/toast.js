@@ -9,12 +9,13 @@ import { Store, useStore } from './store.js';
 /** @typedef {{text: string, tone: Tone}} Toast */
 
 const VISIBLE_MILLIS = 5_000;
+const ERROR_VISIBLE_MILLIS = 15_000;
 const MAX_TOASTS = 4;
 
 const toasts = new Store(/** @type {Toast[]} */ ([]));
 
 /**
- * Shows a message. An error stays until it is dismissed.
+ * Shows a message. An error stays longer, and for as long as the pointer or the focus is on it.
  *
  * @param {string} text
  * @param {Tone} [tone]
@@ -22,7 +23,16 @@ const toasts = new Store(/** @type {Toast[]} */ ([]));
 export function toast(text, tone = 'success') {
   const added = { text, tone };
   toasts.value = [...toasts.value.filter((other) => other.text !== text), added].slice(-MAX_TOASTS);
-  if (tone !== 'danger') setTimeout(() => dismiss(added), VISIBLE_MILLIS);
+  dismissAfter(added, tone === 'danger' ? ERROR_VISIBLE_MILLIS : VISIBLE_MILLIS);
+}
+
+/**
+ * @param {Toast} shown
+ * @param {number} millis
+ */
+function dismissAfter(shown, millis) {
+  const isBeingRead = () => shown.tone === 'danger' && document.querySelector('.toasts:hover, .toasts:focus-within');
+  setTimeout(() => (isBeingRead() ? dismissAfter(shown, VISIBLE_MILLIS) : dismiss(shown)), millis);
 }
 
 /**

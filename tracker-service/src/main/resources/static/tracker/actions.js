@@ -23,9 +23,11 @@ export function revokeInvitation({ id }) {
 }
 
 /** @param {Offer} offer */
-export function removeOffer({ name, owner, content }) {
-  const text = `This withdraws ${owner}'s offer. Machines keep the copies that they have.`;
-  return confirmed({ title: `Remove ${name}?`, text, action: 'Remove', danger: true }, `Removed ${name}.`, () =>
+export function removeOffer({ name, owner, content, agentless }) {
+  const returns = agentless ? '' : ` The agent of ${owner} lists it again when it next connects. To end the offer, ask ${owner} to stop sharing the file, or ban that machine.`;
+  const text = `This takes ${owner}'s offer off the list. Machines keep the copies that they have.${returns}`;
+  const done = agentless ? `Removed ${name}.` : `Removed ${name} until the agent of ${owner} next connects.`;
+  return confirmed({ title: `Remove ${name}?`, text, action: 'Remove', danger: true }, done, () =>
     request('DELETE', ['offers'], { params: { content, name, owner } }),
   );
 }

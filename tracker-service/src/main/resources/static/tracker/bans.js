@@ -5,9 +5,10 @@ import { html, useMemo } from '/kit/preact.js';
 import { Card } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
 import { liftBan } from './actions.js';
+import { find } from './api.js';
 import { FormButton } from './forms.js';
 import { ListTable, useList } from './list.js';
-import { ban } from './lock-out.js';
+import { ban, banUnusedName } from './lock-out.js';
 import { useSession } from './session.js';
 
 /** @import { Ban } from './api.js' */
@@ -24,7 +25,12 @@ export function Bans({ q }) {
   const rows = useMemo(() => list.items?.filter(({ name, retired }) => !retired && name.toLowerCase().includes(q.toLowerCase())), [list.items, q]);
 
   /** @param {FormData} fields */
-  const banByName = (fields) => ban(String(fields.get('name')).trim()).then(list.refresh);
+  async function banByName(fields) {
+    const name = String(fields.get('name')).trim();
+    const isBanned = await ((await find(['members', name])) ? ban(name) : banUnusedName(name));
+    await list.refresh();
+    return isBanned;
+  }
 
   /** @param {Ban} banned */
   const renderActions = ({ name }) =>
@@ -37,7 +43,7 @@ export function Bans({ q }) {
   ];
   const empty = html`<${Empty} icon="ban" title=${q ? 'No ban matches' : 'Nobody is banned'}>A banned key cannot sign in or download.<//>`;
   const add = html`<${FormButton} title="Ban by name" icon="ban" action="Continue" onSubmit=${banByName}>
-    <p class="muted">This also works for a machine that has already left.</p>
+    <p class="muted">Of a machine that was removed, only the name can be banned.</p>
     <label class="field">Name<input name="name" required autocomplete="off" /></label>
   <//>`;
   return html`

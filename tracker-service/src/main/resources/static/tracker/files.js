@@ -1,7 +1,7 @@
 // The list of offered files, and a search that also looks inside pushed folders.
 
 import { Command, CopyButton } from '/kit/copy.js';
-import { ago, moment, size } from '/kit/format.js';
+import { ago, moment, offerCommand, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { sortBy } from '/kit/order.js';
 import { usePoll } from '/kit/poll.js';
@@ -85,7 +85,7 @@ export function FilesView() {
   /** @param {Offer} offer */
   const renderActions = (offer) => html`
     <${GatewayLink} url=${offerUrl(tracker, offer)} name=${offer.name} />
-    <${CopyButton} compact label="Copy download command" text=${`fileswarm get ${offer.content}`} />
+    <${CopyButton} compact label="Copy download command" text=${offerCommand(offer)} />
     ${overview.operator &&
     html`<button type="button" class="quiet small" title="Remove" aria-label="Remove ${offer.name}" onClick=${() => removeOffer(offer).then(list.refresh)}>
       <${Icon} name="trash" />

@@ -1,10 +1,10 @@
 // The form controls that the operator's views share.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog } from '/kit/dialog.js';
 import { Icon } from '/kit/icon.js';
 import { html, useState } from '/kit/preact.js';
 import { setParams, useRoute } from '/kit/router.js';
-import { Notice } from '/kit/status.js';
 
 /** @import { IconName } from '/kit/icon.js' */
 /** @import { View } from '/kit/preact.js' */
@@ -17,27 +17,17 @@ import { Notice } from '/kit/status.js';
  * @param {string} props.action the label of the submit button
  * @param {IconName} [props.icon]
  * @param {boolean} [props.primary]
- * @param {(fields: FormData) => Promise<unknown>} props.onSubmit
+ * @param {(fields: FormData) => Promise<unknown>} props.onSubmit false keeps the form open
  * @param {View} props.children the fields
  */
 export function FormButton({ title, action, icon = 'plus', primary = false, onSubmit, children }) {
-  const [state, setState] = useState(/** @type {{isBusy?: boolean, problem?: string} | null} */ (null));
-  const close = () => setState(null);
-
-  /** @param {FormData} fields */
-  function submit(fields) {
-    setState({ isBusy: true });
-    onSubmit(fields).then(close, (error) => setState({ problem: error.message }));
-  }
-
-  const actions = html`<button type="button" onClick=${close}>Cancel</button><button class="primary" disabled=${state?.isBusy}>${action}</button>`;
+  const [isOpen, setOpen] = useState(false);
+  const close = () => setOpen(false);
+  const submit = async (/** @type {FormData} */ fields) => setOpen((await onSubmit(fields)) === false);
+  const actions = html`<button type="button" onClick=${close}>Cancel</button><button class="primary">${action}</button>`;
   return html`
-    <button type="button" class=${primary ? 'primary' : undefined} onClick=${() => setState({})}><${Icon} name=${icon} />${title}</button>
-    ${state &&
-    html`<${Dialog} title=${title} actions=${actions} onSubmit=${submit} onClose=${close}>
-      <div hidden=${!state.problem}>${state.problem && html`<${Notice} tone="danger">${state.problem}<//>`}</div>
-      ${children}
-    <//>`}
+    <button type="button" class=${primary ? 'primary' : undefined} onClick=${() => setOpen(true)}><${Icon} name=${icon} />${title}</button>
+    ${isOpen && html`<${Dialog} title=${title} actions=${actions} onSubmit=${submit} onClose=${close}>${children}<//>`}
   `;
 }
 
@@ -70,5 +60,5 @@ export function Filter({ param, label, values }) {
 
 /** @param {{label: string, icon: IconName, onClick: () => unknown}} props */
 export function IconButton({ label, icon, onClick }) {
-  return html`<button type="button" class="quiet small" aria-label=${label} title=${label} onClick=${onClick}><${Icon} name=${icon} /></button>`;
+  return html`<${ActionButton} kind="quiet small" label=${label} icon=${icon} action=${onClick} />`;
 }

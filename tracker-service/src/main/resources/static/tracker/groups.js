@@ -10,11 +10,10 @@ import { request } from './api.js';
 import { FormButton, wordsOf } from './forms.js';
 import { ListTable, useList } from './list.js';
 import { MembersHeader } from './member-parts.js';
+import { abridge, changeEach, parseLabel, readMembers, requireMachines } from './names.js';
 
 /** @import { Member } from './api.js' */
 /** @typedef {{name: string, machines: number, online: number}} Group */
-
-const LABEL = /^[a-z0-9][a-z0-9._-]{0,31}$/;
 
 /** @param {Group} group */
 const link = (group) => href(['members'], { group: group.name });
@@ -71,12 +70,10 @@ export function GroupButton({ names, removes = false, onDone }) {
   /** @param {FormData} fields */
   async function submit(fields) {
     const group = parseLabel(String(fields.get('group')), 'group');
-    const machines = names ?? wordsOf(fields, 'machines');
-    for (const [done, name] of machines.entries()) {
-      await request(removes ? 'DELETE' : 'PUT', ['members', name, 'groups', group]).catch((error) => {
-        throw new Error(`${error.message} Changed ${number(done)} of ${count(machines.length, 'machine')}.`);
-      });
-    }
+    const named = requireMachines(await readMembers(), names ?? wordsOf(fields, 'machines'));
+    const machines = named.filter(({ groups }) => groups.includes(group) === removes).map(({ name }) => name);
+    if (machines.length === 0) throw new Error(`${removes ? 'None' : 'Each'} of these machines is in @${group}. Nothing has changed.`);
+    await changeEach(machines, (name) => request(removes ? 'DELETE' : 'PUT', ['members', name, 'groups', group]));
     const changed = count(machines.length, 'machine');
     toast(removes ? `Removed ${changed} from @${group}.` : `Added ${changed} to @${group}.`);
     onDone();
@@ -86,18 +83,7 @@ export function GroupButton({ names, removes = false, onDone }) {
   return html`<${FormButton} ...${wording} onSubmit=${submit}>
     <label class="field">Group<input name="group" required autocomplete="off" defaultValue=${removes ? filtered : ''} /></label>
     ${!names && html`<label class="field">Machines<input name="machines" required autocomplete="off" placeholder="node1, node2" /></label>`}
+    ${names && html`<p class="wrap">${removes ? 'Removes' : 'Adds'} ${abridge(names)}.</p>`}
     <p class="muted">A group's machines can read the private artifacts that name the group.</p>
   <//>`;
-}
-
-/**
- * @param {string} text
- * @param {'group' | 'site'} kind
- * @returns {string} the name as the tracker stores it
- * @throws {Error} if the name is not valid
- */
-export function parseLabel(text, kind) {
-  const label = text.trim().replace(/^@/, '').toLowerCase();
-  if (LABEL.test(label)) return label;
-  throw new Error(`"${text}" is not a valid ${kind} name. Use up to 32 letters, digits, ".", "_" and "-", starting with a letter or digit.`);
 }

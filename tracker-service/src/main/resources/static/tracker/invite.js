@@ -5,7 +5,7 @@ import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
 import { request } from './api.js';
 import { FormButton, wordsOf } from './forms.js';
-import { parseLabel } from './groups.js';
+import { parseLabel } from './names.js';
 import { InvitationCommands } from './join.js';
 
 /** @import { NewInvitation } from './api.js' */

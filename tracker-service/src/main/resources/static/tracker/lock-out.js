@@ -6,15 +6,26 @@ import { Notice } from '/kit/status.js';
 import { toast } from '/kit/toast.js';
 import { confirmed } from './actions.js';
 import { find, readList, request } from './api.js';
+import { abridge } from './names.js';
 
 /** @import { Member, MemberDetails } from './api.js' */
-
-const MAX_NAMES = 10;
 
 /** @param {string} name */
 export function ban(name) {
   const explain = () => html`<p>${name} loses access, and so does every other name with the same key. You can lift the ban later.</p>`;
   return lockOut(name, { action: 'Ban', done: 'Banned', explain }, () => request('PUT', ['bans', name]));
+}
+
+/**
+ * The tracker forgets the key of a removed machine, so that machine is not kept out.
+ *
+ * @param {string} name one that no machine has
+ */
+export function banUnusedName(name) {
+  const text = `No machine is named ${name}, so no key is banned. A machine that had this name can still join under another one.`;
+  return confirmed({ title: `Ban only the name ${name}?`, text, action: 'Ban the name', danger: true }, `No machine can take the name ${name}.`, () =>
+    request('PUT', ['bans', name]),
+  );
 }
 
 /** @param {string} name */
@@ -66,10 +77,4 @@ async function readConsequences(name) {
   const joined = invitationId ? await readList(['members'], { params: { invitation: invitationId } }) : { items: [] };
   const others = joined.items.map((member) => member.name).filter((other) => other !== details?.member.name);
   return { owns: details?.owns ?? [], invitationId, others, isOpen: tracker.open };
-}
-
-/** @param {string[]} names */
-function abridge(names) {
-  const rest = names.length > MAX_NAMES ? ` and ${count(names.length - MAX_NAMES, 'other')}` : '';
-  return names.slice(0, MAX_NAMES).join(', ') + rest;
 }

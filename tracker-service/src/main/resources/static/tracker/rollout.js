@@ -1,5 +1,6 @@
 // One rollout, live: failures first, then the totals, then every machine or the tag's history, and the archives.
 
+import { ActionButton } from '/kit/action.js';
 import { Command, CopyButton } from '/kit/copy.js';
 import { ago, count, duration, number, percent, rate, shellWord, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
@@ -195,7 +196,7 @@ function Stuck({ rollout, machines, onRetry }) {
 function RetryButton({ rollout, onRetry }) {
   const { operator } = useSession().overview;
   return operator
-    ? html`<button type="button" onClick=${() => retryRollout(rollout).then(onRetry)}><${Icon} name="refresh" />Retry</button>`
+    ? html`<${ActionButton} icon="refresh" action=${() => retryRollout(rollout).then(onRetry)}>Retry<//>`
     : html`<a class="button" href=${href(['sign-in'], { next: location.hash })}>Sign in to retry</a>`;
 }
 

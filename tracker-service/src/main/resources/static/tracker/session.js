@@ -39,7 +39,9 @@ export async function signIn(tracker, candidate) {
   if (candidate.includes('://')) {
     throw new Error("This is the join link, which adds a machine. Enter a machine's token or the operator's.");
   }
-  const refusal = new Error('The tracker does not know this token. Check that it is complete and belongs to this tracker.');
+  const refusal = new Error(
+    "The tracker does not know this token. A machine's token ends when its agent stops: start the agent, and copy the new token from session.json. Also check that the token is complete and belongs to this tracker.",
+  );
   if (!/^[\w.~+/=-]+$/.test(candidate)) throw refusal;
   try {
     await request('GET', ['overview'], { bearer: candidate });

@@ -86,6 +86,7 @@ class TrackerPageTest {
         browser.click("a", "Sign in");
         browser.await("input[name=token]").sendKeys("wrong", Keys.ENTER);
         browser.await("[role=alert]", "does not know this token");
+        browser.await("[role=alert]", "start the agent, and copy the new token");
         browser.assertPresentable("sign-in");
 
         browser.await("input[name=token]").clear();
@@ -583,6 +584,96 @@ class TrackerPageTest {
         browser.await(".empty", "No artifact matches");
         open("artifacts/ann/licensed");
         browser.await(".empty", "Not found");
+    }
+
+    @Test
+    void a_ban_of_an_unknown_name_says_that_it_bans_no_key_and_can_be_corrected() throws IOException {
+        peer("trudy");
+        signInAndOpen("members?q=trud");
+        browser.click(".tabs a", "Banned");
+        browser.click("button", "Ban by name");
+        fill("name", "trudi" + Keys.ENTER);
+        browser.await("dialog", "No machine is named trudi, so no key is banned");
+        browser.assertPresentable("ban-unknown");
+        browser.press(Keys.ESCAPE);
+        browser.awaitGone("dialog", "no key is banned");
+
+        fill("name", "trudy" + Keys.ENTER);
+        browser.await("dialog", "Ban trudy?");
+        browser.confirm("Ban");
+        browser.await(ROW, "trudy");
+        assertThat(browser.texts(ROW)).noneMatch(row -> row.contains("trudi"));
+    }
+
+    @Test
+    void a_change_of_a_group_counts_only_the_machines_that_it_has_changed() throws IOException {
+        peer("rack-1");
+        peer("rack-2");
+        signInAndOpen("members?q=rack-");
+        browser.click(".tabs a", "Groups");
+        browser.click("button", "Add to group");
+        fill("group", "hall");
+        fill("machines", "rack-2, rack-3" + Keys.ENTER);
+        browser.await("dialog [role=alert]", "No machine is named rack-3. Nothing has changed.");
+        fill("machines", "rack-1" + Keys.ENTER);
+        browser.await(".toast", "Added 1 machine to @hall");
+
+        open("members?q=rack-");
+        browser.await("h2", "2 machines");
+        browser.click(".table-header input[type=checkbox]");
+        browser.click("button", "Remove from group");
+        fill("group", "hal" + Keys.ENTER);
+        browser.await("dialog [role=alert]", "None of these machines is in @hal.");
+        browser.assertPresentable("group-typo");
+        fill("group", "hall" + Keys.ENTER);
+        browser.await(".toast", "Removed 1 machine from @hall");
+    }
+
+    @Test
+    void the_row_of_an_offer_copies_its_own_name_and_says_that_an_agent_lists_it_again() throws IOException {
+        ann.run(
+                        "offer",
+                        network.file("twin-a.txt", 500, 7).toString(),
+                        network.file("twin-b.txt", 500, 7).toString())
+                .expect(0);
+        signInAndOpen("files?q=twin");
+        WebElement row = browser.await(ROW, "twin-b.txt");
+        browser.run("navigator.clipboard.writeText = async (text) => (window.copied = text)");
+        browser.click(row, "button[title='Copy download command']");
+        assertThat((String) browser.run("return window.copied")).endsWith(" -o twin-b.txt");
+
+        browser.click("button[aria-label='Remove twin-b.txt']");
+        browser.await("dialog", "The agent of ann lists it again when it next connects");
+        browser.confirm("Remove");
+        browser.await(".toast", "until the agent of ann next connects");
+    }
+
+    @Test
+    void making_an_artifact_private_names_the_subscribers_that_it_leaves_out()
+            throws IOException, GeneralSecurityException {
+        push("weights", "first");
+        RestPeer.registerWithKey(network.trackerUrl(), "kept1", Map.of()).subscribe("ann", "weights");
+        subscribers("left", 1, "weights").getFirst().report("live", Map.of("liveVersion", 1));
+        signInAndOpen("artifacts/ann/weights");
+        browser.click("button", "Make private");
+        fill("readers", "kept1" + Keys.ENTER);
+        assertThat(browser.await("dialog", "Leave subscribers out?").getText())
+                .contains("left1")
+                .doesNotContain("kept1");
+        browser.assertPresentable("left-out");
+        browser.confirm("Leave them out");
+
+        browser.click("button", "Add readers");
+        fill("readers", "@audit, left1, nobody" + Keys.ENTER);
+        browser.await("dialog [role=alert]", "No machine is named nobody. Nothing has changed.");
+        assertThat(ann.run("readers", "weights").expect(0).out()).doesNotContain("@audit", "left1");
+        browser.confirm("Cancel");
+        browser.click("button[aria-label='Remove reader kept1']");
+        browser.await("dialog", "keep the files that they have: kept1.");
+        browser.confirm("Cancel");
+
+        open("members/left1");
+        assertThat(browser.await(ROW, "not a reader").getText()).doesNotContain("Live");
     }
 
     @Test

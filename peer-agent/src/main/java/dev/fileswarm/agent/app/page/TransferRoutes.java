@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadsService;
@@ -24,9 +25,11 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,13 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         }
     }
 
+    record Place(String folder, String name) {
+        Place {
+            Objects.requireNonNull(folder);
+            Objects.requireNonNull(name);
+        }
+    }
+
     /** Downloads to act on. An empty list, which the service takes for all, is refused. */
     record Targets(List<String> paths, boolean delete) {
         Targets {
@@ -97,6 +107,7 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         api.call("downloads/tree/keep-both", WantedTree.class, wanted -> begin(keepingBoth(requestFor(wanted))));
         api.stream("downloads/can-keep-both", String.class, (path, _, _) -> canKeepBoth(listed(path)));
         api.call("downloads/keep-both", String.class, path -> begin(keepingBoth(listed(path))));
+        api.call("downloads/free-name", Place.class, this::freeName);
         api.call("downloads/details", String.class, this::details);
         api.call("downloads/pause", Targets.class, targets -> downloads.pause(targets.paths()));
         api.call("downloads/resume", Targets.class, targets -> downloads.resume(targets.paths()));
@@ -144,6 +155,17 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         } catch (AgentException | StoreException e) {
             return false; // something else is in the way, which the download's own error names
         }
+    }
+
+    /** Returns the wanted name, or a similar one if a file or another download has it. */
+    private String freeName(Place wanted) throws AgentException, IOException {
+        FetchTarget target = target(wanted.name(), wanted.folder(), /* force= */ false);
+        Predicate<String> isTaken = name -> {
+            Path path = Path.of(target.folder(), name);
+            return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+                    || monitor.downloadTo(path).isPresent();
+        };
+        return isTaken.test(target.name()) ? ConflictNames.forNewcomer(target.name(), isTaken) : wanted.name();
     }
 
     private FetchTarget target(String name, String folder, boolean force) throws AgentException, IOException {

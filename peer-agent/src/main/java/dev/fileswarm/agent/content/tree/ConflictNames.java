@@ -71,6 +71,11 @@ public final class ConflictNames {
                 folder, free(TreePaths.name(path), mark, name -> isTaken.test(TreePaths.child(folder, name))));
     }
 
+    /** Returns a free name for a second file of this name that is in no conflict with the first, such as {@code draft (new).md}. */
+    public static String forNewcomer(String name, Predicate<String> isTaken) {
+        return free(name, " (new", isTaken);
+    }
+
     private static Path free(Path file, String mark) {
         return file.resolveSibling(free(
                 file.getFileName().toString(),

@@ -1,7 +1,7 @@
 // A dialog for choosing a folder, or files and folders, on the agent's machine.
 
 import { Dialog } from '/kit/dialog.js';
-import { joinPath } from '/kit/folder.js';
+import { joinPath, placeOf } from '/kit/folder.js';
 import { size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { Name } from '/kit/name.js';
@@ -23,11 +23,12 @@ import { ActionButton } from '/page/widgets.js';
  * @param {string} props.start the folder to open first
  * @param {string} props.action the label of the confirming button
  * @param {boolean} [props.withFiles] whether entries can be selected; without a selection, the open folder is chosen
+ * @param {?{paths: string[], problem: string}} [props.failed] an earlier choice, which is selected again
  * @param {(paths: string[]) => Promise<unknown>} props.onChoose
  * @param {() => void} props.onClose
  * @param {import('/kit/preact.js').View} [props.children] further fields
  */
-export function Picker({ title, start, action, withFiles = false, onChoose, onClose, children }) {
+export function Picker({ title, start, action, withFiles = false, failed, onChoose, onClose, children }) {
   const [typed, setTyped] = useState(start);
   const [listing, setListing] = useState(/** @type {?Listing} */ (null));
   const [problem, setProblem] = useState('');
@@ -35,15 +36,18 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
   const [newName, setNewName] = useState(/** @type {?string} */ (null));
   const requests = useRef(0);
 
-  /** @param {string} path */
-  async function open(path) {
+  /**
+   * @param {string} path
+   * @param {string[]} [names] the entries to select
+   */
+  async function open(path, names = []) {
     const request = ++requests.current;
     setTyped(path);
     try {
       const opened = await post('folder', path);
       if (request !== requests.current) return;
       setListing(opened);
-      setSelected(new Set());
+      setSelected(new Set(names.filter((name) => opened.entries.some((/** @type {Entry} */ entry) => entry.name === name))));
       setProblem('');
     } catch (error) {
       if (request === requests.current) setProblem(/** @type {Error} */ (error).message);
@@ -56,7 +60,10 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
     await open(created.path);
   }
   // Before the first paint, so that it cannot overwrite what the user has typed.
-  useLayoutEffect(() => void open(start), [start]);
+  useLayoutEffect(() => {
+    const places = failed?.paths.map(placeOf) ?? [];
+    open(places.length > 0 ? places[0].path || '/' : start, places.map(({ file }) => file));
+  }, [start]);
 
   const rows = useMemo(() => {
     const entries = sortBy(listing?.entries ?? [], (entry) => entry.name);
@@ -80,7 +87,7 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
     <button type="button" onClick=${onClose}>Cancel</button>
     <${ActionButton} kind="primary" action=${choose}>${action} ${selected.size > 0 ? `${selected.size} selected` : 'this folder'}<//>
   `;
-  return html`<${Dialog} title=${title} onClose=${onClose} actions=${actions} wide>
+  return html`<${Dialog} title=${title} onClose=${onClose} problem=${failed?.problem} actions=${actions} wide>
     <div class="picker-path">
       <button type="button" aria-label="Parent folder" title="Parent folder" disabled=${!listing?.parent} onClick=${() => open(listing?.parent ?? '/')}>
         <${Icon} name="arrow-up" />

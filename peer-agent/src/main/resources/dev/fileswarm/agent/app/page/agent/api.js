@@ -5,13 +5,15 @@ import { EVENT, FAILURE, RESULT, readParts } from '/page/agent/parts.js';
 // Shared with other tabs. The agent keeps it in memory only, so it is worthless to whatever listens on the port next.
 const TOKEN_KEY = 'token';
 
+const TERMINAL_WORD = /(^|[\s("])(--?[a-z]|fileswarm )/;
+
 /** @typedef {{kind: string, text: string, remedy: string}} Finding */
 
-/** The agent refused a call. The message says why, and what to try. */
+/** The agent refused a call. The message says why, and what to try on the page. */
 export class Refusal extends Error {
   /** @param {{code: string, message: string, advice: ?string, findings?: Finding[]}} failure */
   constructor({ code, message, advice, findings = [] }) {
-    super(sentence(message) + (advice ? ` ${sentence(advice)}` : ''));
+    super(`${sentence(message)} ${adviceForPage(advice ?? '')}`.trim());
     this.code = code;
     /** What the review objects to. A call that has their texts in `accepted` goes on. */
     this.findings = findings;
@@ -41,6 +43,17 @@ export class SignedOut extends Error {
  */
 export function sentence(text) {
   return text.replace(/^[a-z](?=[a-z]*[ :])/, (letter) => letter.toUpperCase()) + (/[.?]$/.test(text) ? '' : '.');
+}
+
+/**
+ * The agent words its advice for a terminal. Returns the clauses that name neither a command nor an option, as a sentence.
+ *
+ * @param {string} advice
+ * @returns {string} empty if there are none
+ */
+export function adviceForPage(advice) {
+  const clauses = advice.split('; ').filter((clause) => clause && !TERMINAL_WORD.test(clause));
+  return clauses.length > 0 ? sentence(clauses.join('; ').replace(/^or /, '')) : '';
 }
 
 /** Redeems the code in the URL, if there is one. A failure shows as {@link SignedOut} on the next call. */

@@ -1,7 +1,7 @@
 // Buttons that copy the command or a link for a file or an artifact.
 
 import { CopyButton } from '/kit/copy.js';
-import { shellWord } from '/kit/format.js';
+import { offerCommand, shellWord } from '/kit/format.js';
 import { html } from '/kit/preact.js';
 import { LinkButton } from '/page/links/create.js';
 
@@ -16,14 +16,8 @@ export function ShareButtons({ item, compact = false }) {
   `;
 }
 
-/**
- * A file is named by its content id, which is unambiguous, and saved under its name.
- *
- * @param {Wanted} item
- */
+/** @param {Wanted} item */
 function commandFor(item) {
   if ('reference' in item) return `fileswarm get ${shellWord(item.reference)}`;
-  // A peer chose the name, and -o would accept a hidden one such as .bashrc.
-  const name = item.name.replace(/^\./, '_.').replace(/^[-@~]/, './$&');
-  return `fileswarm get ${item.content} -o ${shellWord(name)}`;
+  return offerCommand(item);
 }

@@ -71,12 +71,49 @@ async function start(item, folder) {
   try {
     await post(route, request);
   } catch (error) {
-    if (!(error instanceof Refusal) || error.code !== 'file-exists') throw error;
-    const answer = await askToReplace(error.reason, { canKeepBoth: isTree && (await post('downloads/tree/can-keep-both', request)) });
+    if (!(error instanceof Refusal)) throw error;
+    const isFile = !isTree || item.saveAs;
+    // A download must not build on another private file, whose parts it could pass on.
+    if (isFile && error.code === 'file-refused' && (await freeName(folder, item.name)) !== item.name) return replaceOrKeepFile(route, request, item.name, { canReplace: false });
+    if (error.code !== 'file-exists') throw error;
+    if (isFile) return replaceOrKeepFile(route, request, item.name);
+    const answer = await askToReplace(error.reason, { canKeepBoth: await post('downloads/tree/can-keep-both', request) });
     if (answer === 'cancel') return false;
     await (answer === 'action' ? post(route, { ...request, force: true }) : post('downloads/tree/keep-both', request));
   }
   return true;
+}
+
+/**
+ * Asks what becomes of a file that has the name of an offered one, and starts the download.
+ *
+ * @param {string} route
+ * @param {Record<string, unknown> & {folder: string}} request
+ * @param {string} name
+ * @param {{canReplace?: boolean}} [options]
+ * @returns {Promise<boolean>} false if the user cancelled
+ */
+export async function replaceOrKeepFile(route, request, name, { canReplace = true } = {}) {
+  const other = await freeName(request.folder, name);
+  const problem = canReplace ? 'with other contents' : 'and this download cannot replace it';
+  const answer = await chooseAction({
+    title: `There is already a file ${name}`,
+    text: `It is in ${request.folder}, ${problem}. Keep both saves the download as ${other}.`,
+    ...(canReplace ? { action: 'Replace', alternative: 'Keep both', danger: true } : { action: 'Keep both' }),
+  });
+  if (answer === 'cancel') return false;
+  const renamed = 'reference' in request ? { saveAs: other } : { name: other };
+  await post(route, { ...request, ...(canReplace && answer === 'action' ? { force: true } : renamed) });
+  return true;
+}
+
+/**
+ * @param {string} folder
+ * @param {string} name
+ * @returns {Promise<string>} the name itself unless it is taken
+ */
+function freeName(folder, name) {
+  return post('downloads/free-name', { folder, name });
 }
 
 /**

@@ -38,8 +38,7 @@ function RestoreToDialog({ copy, folder, onClose }) {
       setStep('preview');
     };
     const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Preview</button>`;
-    return html`<${Dialog} title="Restore to an earlier time" onClose=${onClose} onSubmit=${submit} actions=${actions}>
-      ${form.problem && html`<${Notice} tone="warning"><span class="wrap">${form.problem}</span><//>`}
+    return html`<${Dialog} title="Restore to an earlier time" onClose=${onClose} onSubmit=${submit} problem=${form.problem} actions=${actions}>
       <label class="field">Date and time <input name="time" type="datetime-local" step="1" required defaultValue=${form.time} /></label>
       <label class="field">Only this folder or file, by its present name (optional) <input name="path" spellcheck=${false} defaultValue=${form.path} /></label>
       <p class="muted wrap">Nothing in <bdi class="mono">${copy.path}</bdi> changes before you have seen the preview.</p>
@@ -51,7 +50,7 @@ function RestoreToDialog({ copy, folder, onClose }) {
   if (step === 'preview') {
     /** @param {string} problem */
     const reopen = (problem) => {
-      setForm({ ...form, problem: problem.replace(/^./, (letter) => letter.toUpperCase()) });
+      setForm({ ...form, problem });
       setStep('form');
     };
 
@@ -62,7 +61,7 @@ function RestoreToDialog({ copy, folder, onClose }) {
     }
 
     const outcome = (/** @type {Preview} */ preview) => html`<${PastPreview} ...${preview} asked=${form.path} />`;
-    return html`<${TaskDialog} key="preview" title=${title} route="history/past" request=${past} outcome=${outcome} next=${next} onRefusal=${{ 'not-in-history': reopen, 'file-not-found': reopen, 'file-refused': reopen }} onClose=${onClose} />`;
+    return html`<${TaskDialog} key="preview" title=${title} route="history/past" request=${past} outcome=${outcome} next=${next} onFailure=${reopen} onClose=${onClose} />`;
   }
 
   const { before, ...confirmed } = step;

@@ -47,20 +47,15 @@ function CreateLinkDialog({ target, onClose }) {
   const { hasGateway } = useAgent();
   const { data: setup } = usePoll((signal) => get('gateway/setup', signal), Infinity);
   const [link, setLink] = useState(/** @type {?Link} */ (null));
-  const [problem, setProblem] = useState('');
   if (link) return html`<${LinkDialog} link=${link} onClose=${onClose} />`;
 
   /** @param {FormData} fields */
   async function create(fields) {
     const follow = fields.has('follow');
     const wanted = withChoices(target, fields);
-    try {
-      if (!hasGateway) await post('gateway/start', true);
-      const made = await post('gateway/links', { ...wanted, follow, lifetimeSeconds: Number(fields.get('hours')) * HOUR_SECONDS });
-      setLink({ ...made, subject: subjectOf(wanted) });
-    } catch (error) {
-      setProblem(/** @type {Error} */ (error).message);
-    }
+    if (!hasGateway) await post('gateway/start', true);
+    const made = await post('gateway/links', { ...wanted, follow, lifetimeSeconds: Number(fields.get('hours')) * HOUR_SECONDS });
+    setLink({ ...made, subject: subjectOf(wanted) });
   }
 
   const actions = html`
@@ -80,7 +75,6 @@ function CreateLinkDialog({ target, onClose }) {
     </label>
     ${'artifact' in target && html`<label class="option"><input type="checkbox" name="follow" />Always open the latest version</label>`}
     ${!hasGateway && setup && html`<${Notice} tone="warning" title="Links need the gateway, this machine's web server">${setup.exposure}<//>`}
-    ${problem && html`<${Notice} tone="danger">${problem}<//>`}
   <//>`;
 }
 

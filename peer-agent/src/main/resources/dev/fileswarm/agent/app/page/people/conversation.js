@@ -156,34 +156,40 @@ function SharedFile({ offer: { artifact, fileName }, isOwn }) {
 
 /** @param {Props} props */
 function Composer({ contact: { key, name, hasPrivateLink, messages }, refresh }) {
-  const [text, setText] = useState('');
-  const isSending = useRef(false);
+  const lastSending = useRef(Promise.resolve());
   // A link may break while the user writes, and the text must not then go through the tracker unasked.
   const expectsPrivacy = useRef(messages.at(-1)?.isPrivate ?? false);
   if (hasPrivateLink) expectsPrivacy.current = true;
 
-  async function send() {
+  /** @param {string} text */
+  async function send(text) {
+    if (key === EVERYONE) reportBroadcast(await post('broadcasts', text));
+    else await post('messages', { to: key, text, isPrivate: hasPrivateLink });
+    refresh();
+  }
+
+  /**
+   * Empties the field at once, so that the user can type on. Messages go in their order, and one that fails returns to the field.
+   *
+   * @param {SubmitEvent & {currentTarget: HTMLFormElement}} event
+   */
+  async function onSubmit(event) {
+    event.preventDefault();
+    const field = /** @type {HTMLInputElement} */ (event.currentTarget.elements.namedItem('message'));
+    const text = field.value;
+    if (!text.trim()) return;
     if (expectsPrivacy.current && !hasPrivateLink) {
       if (!(await confirmTracker(name))) return;
       expectsPrivacy.current = false;
     }
-    if (key === EVERYONE) reportBroadcast(await post('broadcasts', text));
-    else await post('messages', { to: key, text, isPrivate: hasPrivateLink });
-    setText((current) => (current === text ? '' : current));
-    refresh();
-  }
-
-  /** @param {SubmitEvent} event */
-  async function onSubmit(event) {
-    event.preventDefault();
-    if (isSending.current || !text.trim()) return;
-    isSending.current = true;
-    await attempt(send);
-    isSending.current = false;
+    field.value = '';
+    lastSending.current = lastSending.current.then(async () => {
+      if (!(await attempt(() => send(text)))) field.value = `${text} ${field.value}`.trim();
+    });
   }
   const label = `${hasPrivateLink ? 'Private message' : 'Message'} to ${key === EVERYONE ? 'everyone' : name}`;
   return html`<form class="composer" onSubmit=${onSubmit}>
-    <input aria-label=${label} placeholder=${label} autocomplete="off" dir="auto" value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)} />
+    <input name="message" aria-label=${label} placeholder=${label} autocomplete="off" dir="auto" />
     <button class="primary">Send</button>
   </form>`;
 }

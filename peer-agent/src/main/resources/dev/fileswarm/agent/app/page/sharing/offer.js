@@ -18,10 +18,11 @@ export function OfferDialog({ onUpdate, onClose }) {
   const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
   const [source, setSource] = useState(/** @type {?Source} */ (null));
   const [typedReaders, setTypedReaders] = useState('');
+  const [failed, setFailed] = useState(/** @type {?{paths: string[], problem: string}} */ (null));
   if (source) return html`<${PushForm} source=${source} onUpdate=${onUpdate} onClose=${onClose} />`;
   const readers = parseReaders(typedReaders);
   if (!paths) {
-    return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose}>
+    return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles failed=${failed} onChoose=${setPaths} onClose=${onClose}>
       <label class="field">
         Readers (optional)
         <input name="readers" placeholder="ben, @lab" spellcheck=${false} value=${typedReaders} onInput=${(/** @type {any} */ event) => setTypedReaders(event.target.value)} />
@@ -29,9 +30,16 @@ export function OfferDialog({ onUpdate, onClose }) {
       <p class="muted">${readers ? 'Only these readers can see the files. Each named machine gets a message.' : 'Without readers, every machine can download the files.'}</p>
     <//>`;
   }
-  if (readers) return html`<${TaskDialog} title="Offer files" route="offers/private" anyway="Offer anyway" request=${{ paths, readers }} outcome=${privateOutcome} onClose=${onClose} />`;
+
+  /** @param {string} problem */
+  const onFailure = (problem) => {
+    setFailed({ paths, problem });
+    setPaths(null);
+  };
+  const task = { title: 'Offer files', anyway: 'Offer anyway', onFailure, onClose };
+  if (readers) return html`<${TaskDialog} ...${task} route="offers/private" request=${{ paths, readers }} outcome=${privateOutcome} />`;
   const instead = paths.length === 1 && html`<${ActionButton} action=${() => sourceAt(paths[0]).then(setSource)}>Push instead<//>`;
-  return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" instead=${instead} request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
+  return html`<${TaskDialog} ...${task} route="offers" instead=${instead} request=${{ paths }} outcome=${offerOutcome} />`;
 }
 
 /** @param {{offered: number, alreadyOffered: number, refused: number}} report */

@@ -53,28 +53,27 @@ export function PushForm({ source: { path, name, own }, onUpdate, onClose }) {
   const [request, setRequest] = useState({ path, name, message: '', readers: '', watch: false });
   const [options, setOptions] = useState(own?.lastPush ?? DEFAULT_OPTIONS);
   const [isStarted, setStarted] = useState(false);
-  const [nameProblem, setNameProblem] = useState('');
+  const [problem, setProblem] = useState('');
 
   /** @param {string} reason */
   function askAgain(reason) {
-    setNameProblem(reason);
+    setProblem(reason);
     setStarted(false);
   }
 
   if (isStarted) {
     const push = { ...request, readers: parseReaders(request.readers), options: { ...options, exclude: options.exclude.filter(Boolean) } };
     const instead = own && html`<${UpdateButton} copy=${own} onUpdate=${onUpdate} />`;
-    return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onRefusal=${{ 'bad-reference': askAgain }} onClose=${onClose} />`;
+    return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onFailure=${askAgain} onClose=${onClose} />`;
   }
   const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.type === 'checkbox' ? target.checked : target.value });
   const editExclude = (/** @type {any} */ { target }) => setOptions({ ...options, exclude: target.value.split('\n') });
   const editSnapshot = (/** @type {any} */ { target }) => setOptions({ ...options, snapshot: target.checked });
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
-  return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
+  return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} problem=${problem} actions=${actions}>
     <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as a new version, which others can download. Hidden files are included.</p>
     <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
     ${own && html`<p class="muted wrap">This folder is a copy of ${own.isPrivate && 'the private '}${own.artifact}. ${describeOptions({ ...options, exclude: [] })}</p>`}
-    ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
     <label class="field">Leave out (optional, one pattern a line) <textarea name="exclude" rows="2" spellcheck=${false} value=${options.exclude.join('\n')} onInput=${editExclude} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>

@@ -115,18 +115,13 @@ export function SubscribeDialog({ reference: initial = '', onClose }) {
   const { downloadFolder } = useAgent();
   const [reference, setReference] = useState(initial);
   const [typedFolder, setTypedFolder] = useState(/** @type {?string} */ (null));
-  const [problem, setProblem] = useState('');
   const [owner, name] = reference.trim().split(/[/:]/);
   const folder = typedFolder ?? joinPath(downloadFolder, name && name !== '*' ? `${owner}-${name}` : owner);
 
   async function subscribe() {
-    try {
-      await post('subscriptions', { reference: reference.trim(), folder });
-      onClose();
-      navigate(href(['sharing', 'subscriptions']));
-    } catch (error) {
-      setProblem(/** @type {Error} */ (error).message);
-    }
+    await post('subscriptions', { reference: reference.trim(), folder });
+    onClose();
+    navigate(href(['sharing', 'subscriptions']));
   }
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Subscribe</button>`;
   return html`<${Dialog} title="Subscribe" onClose=${onClose} onSubmit=${subscribe} actions=${actions}>
@@ -138,10 +133,6 @@ export function SubscribeDialog({ reference: initial = '', onClose }) {
       Folder
       <input name="folder" required value=${folder} onInput=${(/** @type {any} */ event) => setTypedFolder(event.target.value)} />
     </label>
-    <p class="muted">
-      The link <code>current</code> in this folder always points to that version. To run a command after each update, use
-      ${' '}<code>fileswarm subscribe --on-update</code>.
-    </p>
-    ${problem && html`<${Notice} tone="danger"><span class="wrap">${problem}</span><//>`}
+    <p class="muted">The link <code>current</code> in this folder always points to that version.</p>
   <//>`;
 }

@@ -4,7 +4,7 @@ import { Dialog } from '/kit/dialog.js';
 import { number, size } from '/kit/format.js';
 import { html, useEffect, useState } from '/kit/preact.js';
 import { Notice, Progress } from '/kit/status.js';
-import { Refusal, post, sentence } from '/page/agent/api.js';
+import { Refusal, adviceForPage, post, sentence } from '/page/agent/api.js';
 
 /** @import { View } from '/kit/preact.js' */
 /** @import { Finding } from '/page/agent/api.js' */
@@ -26,15 +26,18 @@ const MAX_WARNINGS = 20;
  * @param {View} [props.instead] a button for a better way than accepting them
  * @param {(result: any) => Step} [props.next] the step that follows a preview
  * @param {Record<string, (reason: string) => void>} [props.onRefusal] by error code; called instead of showing that failure; must unmount the dialog
+ * @param {(problem: string) => void} [props.onFailure] called for any other failure; must return to the form that has led here
  * @param {() => void} props.onClose
  */
-export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onRefusal = {}, onClose }) {
+export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onRefusal = {}, onFailure, onClose }) {
   const [progress, setProgress] = useState({ type: '', file: '', bytes: 0, totalBytes: 0 });
   const [accepted, setAccepted] = useState(request.accepted);
   const [takesHistory, setTakesHistory] = useState(/** @type {true | undefined} */ (undefined));
   const [step, setStep] = useState(/** @type {?Step} */ (null));
   const [warnings, setWarnings] = useState({ total: 0, first: /** @type {string[]} */ ([]) });
   const [ending, setEnding] = useState(/** @type {View} */ (null));
+  const [failure, setFailure] = useState('');
+  const [attempts, setAttempts] = useState(1);
 
   /** @param {string} text */
   const warn = (text) => setWarnings(({ total, first }) => ({ total: total + 1, first: [...first, text].slice(0, MAX_WARNINGS) }));
@@ -53,26 +56,26 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
     setStep(next?.(result) ?? null);
   }
 
+  /** @param {() => void} [change] makes the next call differ from the last */
+  function repeat(change) {
+    change?.();
+    setEnding(null);
+    setStep(null);
+    setWarnings({ total: 0, first: [] });
+    setAttempts((before) => before + 1);
+  }
+
   /** @param {Finding[]} findings */
   function ask(findings) {
-    function run() {
-      setEnding(null);
-      setStep(null);
-      setAccepted([...(accepted ?? []), ...findings.map(({ text }) => text)]);
-    }
+    const run = () => repeat(() => setAccepted([...(accepted ?? []), ...findings.map(({ text }) => text)]));
     setEnding(html`<${Findings} title="Nothing is published yet" findings=${findings} />`);
     setStep({ label: anyway, danger: true, run });
   }
 
   /** @param {string} reason */
   function askForRoom(reason) {
-    function run() {
-      setEnding(null);
-      setStep(null);
-      setTakesHistory(true);
-    }
     setEnding(html`<${Notice} tone="warning" title="Nothing has changed yet"><span class="wrap">${sentence(reason)}</span><//>`);
-    setStep({ label: 'Give them up', danger: true, run });
+    setStep({ label: 'Give them up', danger: true, run: () => repeat(() => setTakesHistory(true)) });
   }
 
   /** @param {Error} error */
@@ -80,13 +83,22 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
     if (error instanceof Refusal && error.findings.length > 0) ask(error.findings);
     else if (error instanceof Refusal && error.code === 'history-in-the-way' && route === 'updates') askForRoom(error.reason);
     else if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.reason);
-    else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
+    else if (onFailure) setFailure(error.message);
+    else offerRetry(error.message);
   }
+
+  /** @param {string} problem */
+  function offerRetry(problem) {
+    setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${problem}</span><//>`);
+    setStep({ label: 'Try again', run: () => repeat() });
+  }
+  // The warnings often say why the call has failed.
+  useEffect(() => void (failure && onFailure?.([failure, ...warnings.first].join('\n'))), [failure]);
   useEffect(() => {
     const call = new AbortController();
     post(route, { ...request, accepted, takesHistory }, { signal: call.signal, onEvent }).then(succeed, fail);
     return () => call.abort();
-  }, [accepted, takesHistory]);
+  }, [attempts]);
 
   const isDone = ending && !step;
   const actions = html`
@@ -119,8 +131,8 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
  */
 export function Findings({ title, findings }) {
   if (findings.length === 0) return null;
-  const remedies = new Set(findings.map(({ remedy }) => remedy).filter((remedy) => remedy && !/--|fileswarm /.test(remedy)));
+  const remedies = new Set(findings.map(({ remedy }) => adviceForPage(remedy)).filter(Boolean));
   return html`<${Notice} tone="warning" title=${title}>
-    ${findings.map(({ text }) => html`<p class="wrap">${sentence(text)}</p>`)} ${[...remedies].map((remedy) => html`<p class="wrap">${sentence(remedy)}</p>`)}
+    ${findings.map(({ text }) => html`<p class="wrap">${sentence(text)}</p>`)} ${[...remedies].map((remedy) => html`<p class="wrap">${remedy}</p>`)}
   <//>`;
 }

@@ -53,7 +53,7 @@ export function MembersDialog({ title, path, name, onClose }) {
       setRefused({ ...request, name: /; name this one (\S+),/.exec(reason)?.[1] ?? request.name, reason });
       setRequest(null);
     };
-    return html`<${SyncTask} title=${title} request=${request} onNameRefused=${reopen} onClose=${onClose} />`;
+    return html`<${SyncTask} title=${title} request=${request} onFailure=${reopen} onClose=${onClose} />`;
   }
 
   /** @param {FormData} fields */
@@ -66,14 +66,13 @@ export function MembersDialog({ title, path, name, onClose }) {
   const offline = writers.filter((peer) => !others.includes(peer));
   const isSynced = watches.some((watch) => watch.sync && watch.path === path);
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Share</button>`;
-  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${submit} actions=${actions}>
-    ${refused && html`<${Notice} tone="warning"><span class="wrap">${refused.reason}</span><//>`}
+  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${submit} problem=${refused?.reason} actions=${actions}>
     <p class="wrap">Keeps <bdi class="mono">${path}</bdi> the same on this machine and on those that you choose.</p>
     <fieldset class="members">
       <legend>People who can edit</legend>
       ${others.map((peer) => html`<label class="option"><input type="checkbox" name="writers" value=${peer} defaultChecked=${writers.includes(peer)} />${peer}</label>`)}
       <label class="field">Machines that are offline now (optional) <input name="writers" placeholder="ben, carl" spellcheck=${false} defaultValue=${offline.join(', ')} /></label>
-      ${isSynced && html`<label class="option"><input type="checkbox" name="shareHistory" />They may also restore files from before this invitation</label>`}
+      ${isSynced && html`<label class="option"><input type="checkbox" name="shareHistory" defaultChecked=${refused?.shareHistory} />They may also restore files from before this invitation</label>`}
     </fieldset>
     <label class="field">People who only receive (optional) <input name="readers" placeholder="dora, @lab" spellcheck=${false} defaultValue=${refused?.readers.join(', ') ?? ''} /></label>
     ${!isSynced && html`<label class="field">Name <input name="name" required spellcheck=${false} defaultValue=${refused?.name ?? name} /></label>`}
@@ -114,10 +113,16 @@ export function JoinDialog({ invitation, onClose }) {
   const [path, setPath] = useState(joinPath(downloadFolder, invitation.artifact.split('/')[1]));
   const [step, setStep] = useState(/** @type {'form' | 'picker' | 'part' | 'task'} */ ('form'));
   const [selection, setSelection] = useState(/** @type {PathSelection | undefined} */ (undefined));
+  const [problem, setProblem] = useState('');
   const title = `Sync ${name}`;
   if (step === 'task') {
     const numbers = invitations.filter((other) => targetOf(other) === name).map(({ notice }) => notice);
-    return html`<${SyncTask} title=${title} request=${{ path, name, writers: [], readers: [], selection }} onStarted=${() => post('read', { numbers })} onClose=${onClose} />`;
+    /** @param {string} reason */
+    const reopen = (reason) => {
+      setProblem(reason);
+      setStep('form');
+    };
+    return html`<${SyncTask} title=${title} request=${{ path, name, writers: [], readers: [], selection }} onStarted=${() => post('read', { numbers })} onFailure=${reopen} onClose=${onClose} />`;
   }
   if (step === 'part') {
     /** @param {PathSelection} chosen */
@@ -130,6 +135,7 @@ export function JoinDialog({ invitation, onClose }) {
   if (step === 'picker') {
     const choose = async (/** @type {string[]} */ [chosen]) => {
       setPath(chosen);
+      setProblem('');
       setStep('form');
     };
     return html`<${Picker} title=${title} start=${downloadFolder} action="Use" onChoose=${choose} onClose=${() => setStep('form')} />`;
@@ -140,7 +146,7 @@ export function JoinDialog({ invitation, onClose }) {
     <button type="button" onClick=${() => setStep('part')}>Choose a part</button>
     <button class="primary">Start syncing</button>
   `;
-  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => setStep('task')} actions=${actions}>
+  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => setStep('task')} problem=${problem} actions=${actions}>
     <label class="field">Folder on this machine <input name="path" required spellcheck=${false} value=${path} onInput=${(/** @type {any} */ event) => setPath(event.target.value)} /></label>
     <p class="muted">The folder is created if it is missing. It then gets every change, and sends yours if you may edit it.</p>
   <//>`;
@@ -157,9 +163,9 @@ export function PartDialog({ watch, onClose }) {
 /**
  * A folder that has files already is merged only after a preview.
  *
- * @param {{title: string, request: SyncRequest, onStarted?: () => void, onNameRefused?: (reason: string) => void, onClose: () => void}} props
+ * @param {{title: string, request: SyncRequest, onStarted?: () => void, onFailure?: (problem: string) => void, onClose: () => void}} props
  */
-export function SyncTask({ title, request, onStarted, onNameRefused, onClose }) {
+export function SyncTask({ title, request, onStarted, onFailure, onClose }) {
   const [step, setStep] = useState(/** @type {'start' | 'preview' | 'merge'} */ ('start'));
   const [gitignore, setGitignore] = useState(/** @type {{question?: string, isUsed?: boolean}} */ ({}));
 
@@ -183,7 +189,7 @@ export function SyncTask({ title, request, onStarted, onNameRefused, onClose }) 
       ${isPublic && html`<p>${request.name} is public, so every machine can then read your files.</p>`}
     `;
     const next = () => ({ label: 'Merge', run: () => setStep('merge') });
-    return html`<${TaskDialog} key=${step} title=${title} route="syncs/preview" request=${{ ...request, keepBoth: true }} outcome=${outcome} next=${next} onClose=${onClose} />`;
+    return html`<${TaskDialog} key=${step} title=${title} route="syncs/preview" request=${{ ...request, keepBoth: true }} outcome=${outcome} next=${next} onFailure=${onFailure} onClose=${onClose} />`;
   }
 
   /** @param {Watch} sync */
@@ -196,6 +202,6 @@ export function SyncTask({ title, request, onStarted, onNameRefused, onClose }) 
     <//>`;
   }
   const ask = (/** @type {string} */ question) => setGitignore({ question });
-  const onRefusal = { 'not-confirmed': ask, ...(step === 'start' && { 'file-exists': () => setStep('preview') }), ...(onNameRefused && { 'name-refused': onNameRefused }) };
-  return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge', gitignore: gitignore.isUsed }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
+  const onRefusal = { 'not-confirmed': ask, ...(step === 'start' && { 'file-exists': () => setStep('preview') }) };
+  return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge', gitignore: gitignore.isUsed }} outcome=${outcome} onRefusal=${onRefusal} onFailure=${onFailure} onClose=${onClose} />`;
 }

@@ -7,7 +7,7 @@ import { href } from '/kit/router.js';
 import { Notice } from '/kit/status.js';
 import { post, sentence } from '/page/agent/api.js';
 import { pathOf, useAgent } from '/page/agent/state.js';
-import { askToReplace } from '/page/browse/start.js';
+import { replaceOrKeepFile } from '/page/browse/start.js';
 import { control } from '/page/transfers/controls.js';
 import { ActionButton } from '/page/widgets.js';
 
@@ -110,13 +110,12 @@ export function Bottlenecks({ download, details }) {
   const button = (label, action) => html`<${ActionButton} action=${() => action().then(refresh)}>${label}<//>`;
   async function replace() {
     const { content, name, folder } = download;
-    const answer = await askToReplace(`${name} already exists in ${folder} with other contents.`);
-    if (answer === 'action') await post('downloads', { content, name, folder, force: true });
+    await replaceOrKeepFile('downloads', { content, name, folder }, name);
   }
   const remedies = {
     resume: button('Resume', () => control('resume', [download])),
     retry: html`
-      ${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace the file', replace)}
+      ${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace or keep both', replace)}
       ${canKeepBoth && button('Keep both', () => post('downloads/keep-both', path))}
     `,
     unlimit: button('Remove the limit', () => post('limits', { downBytesPerSecond: 0 })),
