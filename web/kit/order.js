@@ -1,4 +1,4 @@
-// Natural ordering: "part2" before "part10", regardless of case and accents.
+// Natural ordering: "part2" before "part10", regardless of case and accents. The agent's NaturalOrder has the same rule.
 
 /**
  * @param {string} a

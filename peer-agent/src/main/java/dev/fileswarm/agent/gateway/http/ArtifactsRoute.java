@@ -109,8 +109,8 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
             throws AgentException, IOException, InterruptedException {
         Stream<Row> tags = reader.artifacts().tags(artifact).stream()
                 .map(tag -> new Row.Folder(tag.name(), "v" + tag.version(), null));
-        new ServedFolder(() -> Stream.concat(tags, versions(artifact)), search -> findIn(artifact, search))
-                .send(exchange);
+        ServedFolder.OrderedChildren newestFirst = () -> Stream.concat(tags, versions(artifact));
+        new ServedFolder(newestFirst, search -> findIn(artifact, search)).send(exchange);
     }
 
     private Stream<Row> versions(Reference artifact) throws AgentException, IOException {

@@ -70,7 +70,7 @@ final class Dispatcher extends Handler.Abstract {
         try {
             // Windows asks the root for its options, without credentials, before it mounts any path.
             if (exchange.isOptions() && exchange.parsePath().isEmpty()) WebDav.sendOptions(exchange);
-            else route(exchange.withPath(access.admit(exchange)));
+            else answerAdmitted(exchange.withPath(access.admit(exchange)));
         } catch (AgentException e) {
             if (exchange.isCommitted()) throw e;
             exchange.sendError(e);
@@ -80,6 +80,14 @@ final class Dispatcher extends Handler.Abstract {
             AgentException internal = ErrorCode.INTERNAL.exception("internal error", "see the agent's log");
             if (exchange.isCommitted()) throw internal;
             exchange.sendError(internal);
+        }
+    }
+
+    private void answerAdmitted(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        try {
+            route(exchange);
+        } catch (AgentException e) {
+            throw exchange.isBelowLink() && !exchange.isCommitted() ? GuestLinks.explain(e) : e;
         }
     }
 

@@ -28,12 +28,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes and checks links of the form {@code /links/ID/PATH}. The id is in the path, not the query, so that the relative links of a listing keep
  * it. Thread-safe.
  */
 public final class GuestLinks {
+    private static final Logger log = LoggerFactory.getLogger(GuestLinks.class);
     private static final Duration MAX_LIFETIME = Duration.ofDays(365);
     private static final int ID_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -177,6 +180,21 @@ public final class GuestLinks {
         GuestLinkRecord link = exchange.link();
         if (link != null && exchange.hasSentEndOfFile() && store.countUse(link))
             news.accept("a guest has downloaded from " + link.subject() + " through " + link.name());
+    }
+
+    /** Words a failure for a guest, who knows no content ids and has no commands. The status stays, and the log gets the cause. */
+    static AgentException explain(AgentException failure) {
+        int status = Refusal.statusOf(failure);
+        boolean isMissingPath = status == 404 && failure.advice().isEmpty();
+        if (failure instanceof Refusal || status == 400 || isMissingPath) return failure;
+        if (status == 404) return noLongerShared();
+        log.info("A guest's request has failed: {}", failure.getMessage());
+        return new Refusal(
+                status,
+                failure.kind() == AgentException.Kind.NO_PEERS
+                        ? "the computer that has these files cannot be reached"
+                        : "these files cannot be sent right now",
+                "open the link again later, or tell its owner");
     }
 
     public static Refusal invalid() {

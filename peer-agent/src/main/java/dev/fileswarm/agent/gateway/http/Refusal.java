@@ -18,6 +18,10 @@ public final class Refusal extends AgentException {
         this.status = status;
     }
 
+    public int status() {
+        return status;
+    }
+
     /** The same with a longer message. */
     public Refusal adding(String more) {
         return new Refusal(status, getMessage() + more, advice());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.NaturalOrder;
 import dev.fileswarm.agent.gateway.http.format.Listing;
 import dev.fileswarm.agent.gateway.http.format.ListingHtml;
 import dev.fileswarm.agent.gateway.http.format.ListingJson;
@@ -8,8 +9,14 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +27,36 @@ import org.jspecify.annotations.Nullable;
  */
 record ServedFolder(
         @Nullable ArtifactVersion version, @Nullable Instant modified, Children children, Finder finder) {
+    /** Sorting needs all rows in memory, and many guests may ask at once. A larger folder is streamed in the order of its index. */
+    private static final int MAX_SORTED_ROWS = 20_000;
+
     /** Lists what is directly in the folder. */
     @FunctionalInterface
     interface Children {
         Stream<Row> list() throws AgentException, IOException;
+
+        /** The same for a page: folders first, and names in natural order. */
+        default Stream<Row> listForPeople() throws AgentException, IOException {
+            Iterator<Row> rows = list().iterator();
+            List<Row> first = new ArrayList<>();
+            while (rows.hasNext() && first.size() < MAX_SORTED_ROWS) first.add(rows.next());
+            if (rows.hasNext())
+                return Stream.concat(
+                        first.stream(),
+                        StreamSupport.stream(
+                                Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), /* parallel= */ false));
+            return NaturalOrder.sorted(first, row -> row instanceof Row.File ? row.label() : row.path()).stream()
+                    .sorted(Comparator.comparing(row -> !(row instanceof Row.Folder)));
+        }
+    }
+
+    /** Children whose order has a meaning, which a page keeps. */
+    @FunctionalInterface
+    interface OrderedChildren extends Children {
+        @Override
+        default Stream<Row> listForPeople() throws AgentException, IOException {
+            return list();
+        }
     }
 
     /** Returns the matches at any depth that the client can download. */
@@ -63,8 +96,10 @@ record ServedFolder(
 
     private Listing listing(Exchange exchange) throws AgentException, IOException, InterruptedException {
         String query = exchange.query("q").orElse("").strip();
-        if (query.isEmpty())
-            return new Listing(breadcrumbs(exchange), version, query, children.list(), /* isComplete= */ true);
+        if (query.isEmpty()) {
+            Stream<Row> rows = exchange.asksFor("json") ? children.list() : children.listForPeople();
+            return new Listing(breadcrumbs(exchange), version, query, rows, /* isComplete= */ true);
+        }
         Search search = new Search(query);
         Stream<Row> matches = search.select(finder.find(search));
         return new Listing(breadcrumbs(exchange), version, query, matches, search.isComplete());

@@ -3,12 +3,16 @@ package dev.fileswarm.agent.gateway.http;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.gateway.http.TestGateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
@@ -132,11 +136,60 @@ class GatewayGuestsTest {
                 .contains("v1 by anna", "1.4 MiB", "&lt;b&gt;&amp;&quot;")
                 .doesNotContain(ODD_NAME, "<script");
         assertThat(all("href=\"(.*?)\"", page))
-                .containsExactly("%3Cb%3E%26%22..%5Cx", "deep/", "empty/", "large", "near", "outer", "zero");
+                .containsExactly("deep/", "empty/", "%3Cb%3E%26%22..%5Cx", "large", "near", "outer", "zero");
         assertThat(all("name=\"format\" value=\"(.*?)\"", page)).containsExactly("zip", "tar");
         assertThat(get(LAB + "?q=%22%3E%3Cscript").body())
                 .contains("No names match")
                 .doesNotContain("<script");
+    }
+
+    @Test
+    void showsFoldersFirstAndNamesInNaturalOrder() throws Exception {
+        TestTree mixed = new TestTree();
+        for (String name : List.of("Zebra", "apple", "part010", "part2", "Éclair")) mixed.file(name, "");
+        agents.push(mixed.writeFolder(folder.resolve("mixed")), "mixed");
+        Files.createDirectory(folder.resolve("mixed/zoo"));
+        agents.push(folder.resolve("mixed"), "mixed");
+        String names = "<a href=.*?>(.*?)</a>";
+
+        assertThat(all(names, gateway.text(linkTo("anna/mixed")).body()))
+                .containsExactly("zoo/", "apple", "Éclair", "part2", "part010", "Zebra");
+        assertThat(all(names, get("/artifacts/anna/mixed/").body())).containsExactly("latest/", "v2/", "v1/");
+    }
+
+    @Test
+    void showsAHugeFolderWholeWithoutSortingIt() throws Exception {
+        List<Row> rows = IntStream.range(0, 20_001)
+                .<Row>mapToObj(i -> new Row.Folder("run-" + (30_000 - i)))
+                .toList();
+        ServedFolder.Children children = rows::stream;
+
+        assertThat(children.listForPeople().toList()).isEqualTo(rows);
+    }
+
+    @Test
+    void tellsAGuestInPlainWordsThatAFileIsWithdrawn() throws Exception {
+        Path file = Files.writeString(folder.resolve("gone.bin"), "gone");
+        String content = TestTree.idOf(Files.readAllBytes(file)).toString();
+        Agent carl = agents.agent("carl");
+        carl.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
+        String link = link(GuestLinkRequest.ofFile(content, "gone.bin", 600));
+
+        carl.withdraw(List.of("gone.bin"));
+
+        await().until(() -> gateway.head(link).statusCode() == 404);
+        assertThat(gateway.text(link, "Accept", "text/html").body())
+                .contains("no longer shared", "ask for a new link")
+                .doesNotContain(content.substring(0, 8), "fileswarm list");
+    }
+
+    @Test
+    void tellsAGuestInPlainWordsThatNoMachineHasAFile() {
+        AgentException failure = GuestLinks.explain(ErrorCode.NO_SOURCE.exception("no source for 3fa85f64", "list"));
+
+        assertThat(Refusal.statusOf(failure)).isEqualTo(503);
+        assertThat(failure).hasMessage("the computer that has these files cannot be reached");
+        assertThat(failure.advice().text()).isEqualTo("open the link again later, or tell its owner");
     }
 
     @Test

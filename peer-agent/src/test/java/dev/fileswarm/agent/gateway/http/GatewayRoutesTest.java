@@ -229,13 +229,9 @@ class GatewayRoutesTest {
         assertThat(links("/artifacts/anna/model/")).containsExactly("latest/", "v1/");
         assertThat(links(MODEL))
                 .containsExactly(
-                        Exchange.encode(ODD_NAME),
-                        "config.json",
                         "do%5Bc%5Ds%20%2A/",
-                        "empty",
-                        "newest",
-                        "weights.bin");
-        assertThat(links(MODEL + "do%5Bc%5Ds%20%2A/")).containsExactly("a", "deep/");
+                        Exchange.encode(ODD_NAME), "config.json", "empty", "newest", "weights.bin");
+        assertThat(links(MODEL + "do%5Bc%5Ds%20%2A/")).containsExactly("deep/", "a");
         assertThat(header(gateway.get("/artifacts/anna/model/v1"), "Location")).isEqualTo("v1/");
     }
 

@@ -39,6 +39,8 @@ final class UploadPage {
                 : "What you send goes to " + recipient + ", and other guests cannot see it.";
         if (!exchange.hasTrailingSlash()) {
             exchange.redirectToTrailingSlash();
+        } else if (isFull(drop)) {
+            sendFull(exchange, recipient);
         } else if (isBrowser(exchange)) {
             String title = "Send files to " + recipient;
             String expires = drop.expires().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -47,6 +49,28 @@ final class UploadPage {
         } else {
             exchange.send(
                     200, TEXT, amount + ", until " + until + ". " + audience + "\nTo send a file: curl -T FILE URL\n");
+        }
+    }
+
+    /** Whether a new file of one byte is refused for good. Unfinished uploads can be resumed or give way, so they fill no link. */
+    private static boolean isFull(Drop drop) {
+        try {
+            drop.allowance().require(/* key= */ "", /* bytes= */ 1);
+            return false;
+        } catch (Refusal refusal) {
+            return refusal.status() == 413;
+        }
+    }
+
+    private static void sendFull(Exchange exchange, String recipient) throws IOException {
+        String title = "This link is full";
+        String text = "It has taken as much as its limit allows. Ask " + recipient + " for a new link to send more.";
+        if (isBrowser(exchange)) {
+            String body =
+                    "<div class=\"card stack\">\n<h1>" + title + "</h1>\n<p>" + Escape.markup(text) + "</p>\n</div>\n";
+            GuestPage.PLAIN.send(exchange, 200, title, out -> out.write(body));
+        } else {
+            exchange.send(200, TEXT, title + ". " + text + "\n");
         }
     }
 

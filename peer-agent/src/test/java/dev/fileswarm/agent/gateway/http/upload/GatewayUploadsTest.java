@@ -218,6 +218,19 @@ class GatewayUploadsTest {
     }
 
     @Test
+    void a_link_says_that_it_is_full_before_files_are_chosen() throws Exception {
+        link = link(folder, 100, 2, false, 600);
+        put("a", "0123456789");
+        assertThat(gateway.text(link).body()).startsWith("This link takes up to 2 files and 100 B");
+
+        put("b", "");
+        assertThat(gateway.text(link).body()).startsWith("This link is full");
+        assertThat(gateway.text(link, "Accept", "text/html").body())
+                .contains("<h1>This link is full", "Ask anna for a new link")
+                .doesNotContain("<form");
+    }
+
+    @Test
     void it_reads_nothing_and_nothing_else_writes() throws Exception {
         put("a", "secret");
         for (String method : List.of("GET", "PROPFIND", "DELETE"))
