@@ -204,6 +204,40 @@ class GuestUploadTest {
         }
     }
 
+    @Test
+    void a_cancelled_file_arrives_when_it_is_chosen_again_and_a_full_link_says_so(Tracker tracker, @TempDir Path folder)
+            throws Exception {
+        Browser.require();
+        try (Network network = Network.join(tracker, folder);
+                Browser browser = Browser.start(folder.resolve("browser"))) {
+            Path incoming = network.folder("incoming");
+            network.peer("up-emil");
+            browser.open(link(network, "up-emil", incoming, "3MiB"));
+            Path film = twin(folder, "film", 2 << 20, 0);
+            choose(browser, 1 << 20, film);
+            browser.await("#detail", "The connection is lost");
+            browser.click("#cancel");
+            browser.await("#summary", "1 of 1 did not arrive");
+
+            browser.run("window.isOffline = false");
+            browser.await("input[name=file]").sendKeys(film.toString());
+
+            browser.await("#summary", "Your file has arrived");
+            assertThat(incoming.resolve("film")).hasSameBinaryContentAs(film);
+            assertThat(browser.texts("#failed li")).isEmpty();
+            assertThat(browser.await("#report").getText()).doesNotContain("Try those again");
+
+            choose(browser, -1, twin(folder, "rest", 1 << 20, 0));
+            browser.await("#summary", "Your file has arrived");
+            browser.assertPresentable("guest-upload-again");
+            browser.reload();
+            browser.await("h1", "This link is full");
+            assertThat(browser.await("main").getText()).contains("Ask up-emil for a new link");
+            assertThat(browser.texts("form")).isEmpty();
+            browser.assertPresentable("guest-upload-full");
+        }
+    }
+
     private static String link(Network network, String machine, Path incoming, String maxSize) throws Exception {
         URI link = URI.create(network.home(machine)
                 .run("link", "--upload", incoming.toString(), "--max-size", maxSize, "--start-gateway")

@@ -31,8 +31,8 @@ const BUSY_STATUS = 429;
 
 /** @type {Item[]} */
 const queue = [];
-/** @type {Item[]} */
-const failed = [];
+/** @type {Map<Item, HTMLElement>} the items that did not arrive, with their lines in the report */
+const failed = new Map();
 const totals = { files: 0, arrived: 0, hidden: 0, bytes: 0, sentBytes: 0, workers: 0, readers: 0 };
 /** @type {Map<Item, string>} the URLs of the unfinished uploads that this page writes */
 const writing = new Map();
@@ -288,8 +288,25 @@ async function upload(item) {
     }
     await item.file.slice(0, 1).arrayBuffer(); // a changed or deleted file looks like a lost connection
     draw();
-    await new Promise((resolve) => void setTimeout(resolve, RETRY_MILLIS));
+    await pause(item);
   }
+}
+
+/**
+ * Waits for an item's next attempt. Cancelling ends the wait, so that the item has failed before its file can be chosen again.
+ *
+ * @param {Item} item
+ * @returns {Promise<void>}
+ */
+function pause({ signal }) {
+  return new Promise((resolve) => {
+    const end = () => {
+      signal.removeEventListener('abort', end);
+      resolve();
+    };
+    signal.addEventListener('abort', end);
+    setTimeout(end, signal.aborted ? 0 : RETRY_MILLIS);
+  });
 }
 
 /**
@@ -297,7 +314,7 @@ async function upload(item) {
  * @param {string} text
  */
 function addLine(list, text) {
-  element(list).append(Object.assign(document.createElement('li'), { textContent: text }));
+  return element(list).appendChild(Object.assign(document.createElement('li'), { textContent: text }));
 }
 
 async function work() {
@@ -308,9 +325,8 @@ async function work() {
       totals.arrived++;
       addLine('arrived', item.path);
     } catch (error) {
-      failed.push(item);
       setSent(item, 0);
-      addLine('failed', `${item.path}: ${/** @type {Error} */ (error).message}`);
+      failed.set(item, addLine('failed', `${item.path}: ${/** @type {Error} */ (error).message}`));
     }
     writing.delete(item);
     waiting.delete(item);
@@ -326,6 +342,23 @@ function enqueue(item) {
 }
 
 /**
+ * Takes a file's failure out of the report, because the guest has chosen the file again.
+ *
+ * @param {string} path
+ * @param {File} file
+ */
+function forgetFailure(path, file) {
+  for (const [item, line] of failed) {
+    if (item.path !== path || item.file.size !== file.size || item.file.lastModified !== file.lastModified) continue;
+    failed.delete(item);
+    line.remove();
+    totals.files--;
+    totals.bytes -= file.size;
+    return;
+  }
+}
+
+/**
  * @param {string} path
  * @param {File} file
  * @param {AbortSignal} signal
@@ -334,6 +367,7 @@ function add(path, file, signal) {
   if (/(^|\/)\./.test(path)) {
     totals.hidden++;
   } else {
+    forgetFailure(path, file);
     totals.files++;
     totals.bytes += file.size;
     enqueue({ path, file, number: 0, instance: '', ownBytes: 0, sentBytes: 0, signal });
@@ -407,7 +441,7 @@ function draw() {
     element('detail').textContent = details.filter(Boolean).join(' ');
     Object.assign(element('bar'), { max: totals.bytes || 1, value: totals.sentBytes, hidden: !isBusy() });
     element('cancel').hidden = !isBusy();
-    element('retry').hidden = isBusy() || failed.length === 0;
+    element('retry').hidden = isBusy() || failed.size === 0;
   }, REDRAW_MILLIS);
 }
 
@@ -417,7 +451,8 @@ const expires = /** @type {HTMLTimeElement} */ (element('expires'));
 expires.textContent = new Date(expires.dateTime).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 element('retry').onclick = () => {
   element('failed').replaceChildren();
-  for (const item of failed.splice(0)) enqueue(Object.assign(item, { signal: cancellation.signal }));
+  for (const item of failed.keys()) enqueue(Object.assign(item, { signal: cancellation.signal }));
+  failed.clear();
   draw();
 };
 element('cancel').onclick = () => {
