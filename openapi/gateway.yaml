@@ -503,7 +503,7 @@ components:
     q:
       name: q
       in: query
-      description: Words to search for at any depth, ignoring case and accents. `*.pdf` matches an extension. At most 500 matches are returned.
+      description: Words to search for at any depth. Each must begin a word in the path, ignoring case and accents. `*.pdf` matches an extension. At most 500 matches are returned.
       schema: { type: string }
     listingFormat:
       name: format

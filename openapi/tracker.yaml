@@ -617,8 +617,8 @@ paths:
         \ last: follow 'next' until it is null."
       operationId: listArtifacts
       parameters:
-      - description: "Words: each must be the start of a word of the name. Case does\
-          \ not matter."
+      - description: "Words: each must be the start of a word of the name. `OWNER/`\
+          \ may precede them."
         in: query
         name: q
         required: false
@@ -9394,8 +9394,8 @@ paths:
         Sorted by lower-case name, then owner, then content id. In a search, exact matches of the first word come before prefix matches. With `online`, a page may be short although more follow: continue until `next` is null.
       operationId: listOffers
       parameters:
-      - description: "Up to 16 search words. Each must match the start of a word in\
-          \ the name, or of a part of it such as `Report` or `2026` in `QuarterlyReport2026`,\
+      - description: "Search words. Each must match the start of a word in the name,\
+          \ or of a part of it such as `Report` or `2026` in `QuarterlyReport2026`,\
           \ or any part of text in a script without spaces, such as Chinese. Case,\
           \ accents and punctuation are ignored."
         examples:
@@ -9871,8 +9871,7 @@ paths:
         \ first, and the artifacts take turns."
       operationId: searchPaths
       parameters:
-      - description: "Up to 16 words, as for offers. They match the file's name and\
-          \ its folders."
+      - description: "Words, as for offers. They match the file's name and its folders."
         example: hello
         in: query
         name: q

@@ -3,6 +3,9 @@ import { html, useLayoutEffect, useRef, useState } from './preact.js';
 
 const DEBOUNCE_MILLIS = 250;
 
+/** The tracker takes no more. The beginning of a longer path still finds it. */
+const MAX_CHARS = 255;
+
 /**
  * A search field that reports its trimmed text when the user pauses or presses Enter.
  *
@@ -38,6 +41,7 @@ export function SearchField({ label, value, onSearch }) {
         type="search"
         aria-label=${label}
         placeholder=${label}
+        maxlength=${MAX_CHARS}
         value=${text}
         onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => report(event.currentTarget.value, DEBOUNCE_MILLIS)}
         onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && report(text, 0)}

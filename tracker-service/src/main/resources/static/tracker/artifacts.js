@@ -2,6 +2,7 @@
 
 import { Command } from '/kit/copy.js';
 import { ago, moment, number, size } from '/kit/format.js';
+import { isSearch } from '/kit/match.js';
 import { html } from '/kit/preact.js';
 import { href, navigate, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
@@ -74,7 +75,7 @@ const COLUMNS = [
 
 export function ArtifactsView() {
   const q = useRoute().params.get('q') ?? '';
-  const list = useList(['artifacts'], { q });
+  const list = useList(['artifacts'], { q: isSearch(q) ? q : '' });
   const empty = q
     ? html`<${Empty} title="No artifact matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
     : html`<${Empty} icon="package" title="No artifacts yet">
@@ -86,16 +87,19 @@ export function ArtifactsView() {
       <${SearchField} label="Search artifacts" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
       <span class="muted" role="status">${describeLength(list, 'artifact')}</span>
     </div>
-    <${Card} flush>
-      <${ListTable}
-        label="Artifacts"
-        list=${list}
-        rowKey=${fullName}
-        columns=${COLUMNS}
-        defaultSort=${{ key: 'name' }}
-        onOpen=${(/** @type {Artifact} */ artifact) => navigate(link(artifact))}
-        empty=${empty}
-      />
-    <//>
+    <${Card} flush><${ArtifactTable} list=${list} empty=${empty} /><//>
   `;
+}
+
+/** @param {{list: import('./list.js').List<Artifact>, empty?: import('/kit/preact.js').View}} props */
+export function ArtifactTable({ list, empty }) {
+  return html`<${ListTable}
+    label="Artifacts"
+    list=${list}
+    rowKey=${fullName}
+    columns=${COLUMNS}
+    defaultSort=${{ key: 'name' }}
+    onOpen=${(/** @type {Artifact} */ artifact) => navigate(link(artifact))}
+    empty=${empty}
+  />`;
 }

@@ -1,8 +1,9 @@
-// The list of offered files, and a search that also looks inside pushed folders.
+// The list of offered files, and a search that also finds pushed folders and the files inside them.
 
 import { Command, CopyButton } from '/kit/copy.js';
 import { ago, moment, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { isSearch, parseSearch } from '/kit/match.js';
 import { sortBy } from '/kit/order.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
@@ -13,11 +14,11 @@ import { Empty } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { removeOffer } from './actions.js';
 import { request } from './api.js';
-import { currentVersion } from './artifacts.js';
+import { ArtifactTable, currentVersion } from './artifacts.js';
 import { Copies } from './copies.js';
 import { GatewayLink, offerUrl } from './gateway.js';
 import { describeLength, ListTable, Pending, useList } from './list.js';
-import { PathResults, searchParams, usePathSearch } from './paths.js';
+import { PathResults, usePathSearch } from './paths.js';
 import { useSession } from './session.js';
 
 /** @import { Column } from '/kit/table.js' */
@@ -71,12 +72,17 @@ const COLUMNS = [
 export function FilesView() {
   const { tracker, overview } = useSession();
   const { params } = useRoute();
-  const q = params.get('q') ?? '';
-  const list = useList(['offers'], searchParams(q));
+  const typed = params.get('q') ?? '';
+  const q = isSearch(typed) ? typed : '';
+  const search = parseSearch(q);
+  const list = useList(['offers'], search);
+  /** @type {import('./list.js').List<Artifact>} */
+  const artifacts = useList(q && !search.extension ? ['artifacts'] : null, { q });
   const paths = usePathSearch(q);
   const pathCount = paths.data?.items.length;
   const isOnlyPaths = q !== '' && params.get('kind') === 'paths';
-  const showsOffers = !isOnlyPaths && !(pathCount && list.items?.length === 0);
+  const showsArtifacts = !isOnlyPaths && Boolean(artifacts.items?.length);
+  const showsOffers = !isOnlyPaths && !((pathCount || showsArtifacts) && list.items?.length === 0);
   const tabs = [
     { label: 'All', href: href(['files'], { q }), current: !isOnlyPaths },
     { label: 'In folders', href: href(['files'], { q, kind: 'paths' }), current: isOnlyPaths, count: pathCount },
@@ -97,12 +103,13 @@ export function FilesView() {
   return html`
     <${ViewHeader} title="Files" />
     <div class="toolbar">
-      <${SearchField} label="Search files" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
+      <${SearchField} label="Search files" value=${typed} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
       <span class="muted" role="status">${showsOffers && describeLength(list, 'file')}</span>
     </div>
     ${q && html`<${Tabs} label="Kinds" items=${tabs} />`}
+    ${showsArtifacts && html`<${Card} title="Folders" flush><${ArtifactTable} list=${artifacts} /><//>`}
     ${showsOffers &&
-    html`<${Card} flush>
+    html`<${Card} title=${showsArtifacts ? 'Offered files' : undefined} flush>
       <${ListTable}
         label="Files"
         list=${list}

@@ -2,6 +2,7 @@
 
 import { Command } from '/kit/copy.js';
 import { ago, count, moment, number, size } from '/kit/format.js';
+import { matcher } from '/kit/match.js';
 import { html, useMemo } from '/kit/preact.js';
 import { href, navigate, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
@@ -93,7 +94,10 @@ export function MirrorsView() {
   const files = /** @type {List<MirrorRecord>} */ (useList(RECORDS));
   const patterns = /** @type {List<MirrorRecord>} */ (useList(RECORDS, { kind: 'patterns' }));
   const mirrors = patterns.items?.filter((record) => record.value) ?? [];
-  const rows = useMemo(() => files.items && repositoryRows(files.items).filter((row) => row.name.includes(q.toLowerCase())), [files.items, q]);
+  const rows = useMemo(() => {
+    const matches = matcher(q);
+    return files.items && repositoryRows(files.items).filter((row) => matches(row.name));
+  }, [files.items, q]);
   const empty = q
     ? html`<${Empty} title="No repository matches">Try a shorter part of its name.<//>`
     : html`<${Empty} icon="download" title="Nothing mirrored yet">

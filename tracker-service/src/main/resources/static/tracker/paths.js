@@ -4,6 +4,7 @@ import { CopyButton } from '/kit/copy.js';
 import { FolderPath, FolderTable, joinPath, placeOf } from '/kit/folder.js';
 import { shellWord } from '/kit/format.js';
 import { FoundPaths, referenceOf } from '/kit/found-paths.js';
+import { parseSearch } from '/kit/match.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo } from '/kit/preact.js';
 import { href, useRoute } from '/kit/router.js';
@@ -22,22 +23,11 @@ const REFRESH_MILLIS = 5_000;
 const MAX_RESULTS = 1_000;
 
 /**
- * The parameters for a typed search. The first word like `*.pdf` is the extension.
- *
- * @param {string} text
- * @returns {Record<string, string>}
- */
-export function searchParams(text) {
-  const glob = /(?:^|\s)\*\.([a-z\d][\w.+~-]{0,31})(?!\S)/i.exec(text);
-  return glob ? { q: text.replace(glob[0], ''), extension: String(glob[1]) } : { q: text };
-}
-
-/**
  * @param {string} q empty for no search
  * @returns {Polled<?Found>}
  */
 export function usePathSearch(q) {
-  const params = { ...searchParams(q), limit: MAX_RESULTS };
+  const params = { ...parseSearch(q), limit: MAX_RESULTS };
   return usePoll(async (signal) => (q && token.value ? request('GET', ['paths'], { params, signal }) : null), REFRESH_MILLIS, [q]);
 }
 

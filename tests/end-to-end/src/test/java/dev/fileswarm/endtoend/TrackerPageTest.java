@@ -136,6 +136,39 @@ class TrackerPageTest {
     }
 
     @Test
+    void a_search_finds_an_artifact_a_full_path_and_a_long_name() throws IOException {
+        String wordy = "aa bb cc dd ee ff gg hh ii jj kk ll mm nn oo pp qq.txt";
+        peer("wordy").offer(List.of(wordy, "herbarium list.txt"));
+        push("herbarium", "first");
+
+        signInAndOpen("files?q=herbarium");
+        browser.await(ROW, "ann/herbarium");
+        browser.await(ROW, "herbarium list.txt");
+        browser.assertPresentable("search-artifact");
+        open("files?q=ann/herbarium/data.txt");
+        browser.await(ROW, "data.txt");
+        open("files?q=" + wordy.replace(' ', '+'));
+        browser.await(ROW, wordy);
+        open("artifacts?q=ann/herb");
+        browser.await(ROW, "ann/herbarium");
+        open("files?q=*.");
+        browser.await(ROW, wordy);
+    }
+
+    @Test
+    void a_page_matches_names_as_the_tracker_does() throws IOException {
+        List<String> vectors = Files.readAllLines(Path.of("../../docs/internals/search-vectors.txt"));
+        open("");
+
+        assertThat(browser.run("""
+                return import('/kit/match.js').then(({ matcher }) => arguments[0].filter((line) => {
+                  const [isFound, name, query] = line.split(' | ');
+                  return String(matcher(query)(name)) !== isFound;
+                }));
+                """, vectors.subList(1, vectors.size()))).isEqualTo(List.of());
+    }
+
+    @Test
     void files_are_text_in_natural_order_and_an_operator_removes_one() throws IOException {
         String markup = "report <b>free films.exe";
         ann.run("offer", network.file(markup, 1_000, 1).toString()).expect(0);

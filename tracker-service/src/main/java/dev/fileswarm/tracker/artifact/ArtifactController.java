@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.artifact;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.SearchTerms;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.content.SearchWords;
@@ -19,6 +20,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -63,7 +65,7 @@ class ArtifactController {
                     "By name in lower case, then owner. A short page need not be the last: follow 'next' until it is null.")
     @GetMapping
     Page<ArtifactView> list(
-            @Parameter(description = "Words: each must be the start of a word of the name. Case does not matter.")
+            @Parameter(description = "Words: each must be the start of a word of the name. `OWNER/` may precede them.")
                     @RequestParam(required = false)
                     @Size(max = FileName.MAX_BYTES)
                     @Nullable
@@ -75,7 +77,18 @@ class ArtifactController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         if (name != null) ArtifactIds.requireValidName(name);
-        return queries.list(new ArtifactStore.Filter(SearchWords.parse(q), name, owner), after, limit, caller);
+        return queries.list(filterOf(q, name, owner), after, limit, caller);
+    }
+
+    /** People know an artifact as {@code OWNER/NAME}, so a search may start with the owner. */
+    private static ArtifactStore.Filter filterOf(@Nullable String q, @Nullable String name, @Nullable PeerName owner) {
+        String[] parts = q == null ? new String[0] : q.strip().split("/", 2);
+        if (parts.length == 2
+                && parts[0].matches(PeerName.FORM)
+                && !PeerName.RESERVED.contains(parts[0].toLowerCase(Locale.ROOT))
+                && (owner == null || owner.value().equalsIgnoreCase(parts[0])))
+            return new ArtifactStore.Filter(SearchTerms.ofQuery(parts[1]), name, new PeerName(parts[0]));
+        return new ArtifactStore.Filter(SearchWords.parse(q), name, owner);
     }
 
     @Operation(operationId = "getArtifact", summary = "Get an artifact with its latest version")

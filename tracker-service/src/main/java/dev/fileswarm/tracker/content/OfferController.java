@@ -67,7 +67,7 @@ class OfferController {
     Page<OfferView> list(
             @Parameter(
                             description =
-                                    "Up to 16 search words. Each must match the start of a word in the name, or of a part of it"
+                                    "Search words. Each must match the start of a word in the name, or of a part of it"
                                             + " such as `Report` or `2026` in `QuarterlyReport2026`, or any part of"
                                             + " text in a script without spaces, such as Chinese. Case, accents and punctuation are"
                                             + " ignored.")

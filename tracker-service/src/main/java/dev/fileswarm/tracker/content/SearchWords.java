@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.name.SearchTerms;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,11 +11,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class SearchWords {
     public static final String EXTENSION = "Only names with this extension, such as `c` or `tar.gz`, ignoring case.";
-
-    private static final int MAX_WORDS = 16;
-
-    /** A word has a term for each change of script, and each term may cost a query. The first terms narrow the search enough. */
-    private static final int MAX_TERMS = 32;
 
     private SearchWords() {}
 
@@ -30,8 +26,6 @@ public final class SearchWords {
         if (q == null || q.isBlank()) return List.of();
         List<String> terms = SearchTerms.ofQuery(q);
         if (terms.isEmpty()) throw ProblemException.invalid("q", "must contain a letter or digit");
-        if (SearchTerms.countWords(q) > MAX_WORDS)
-            throw ProblemException.invalid("q", "must have at most " + MAX_WORDS + " words");
-        return terms.stream().limit(MAX_TERMS).toList();
+        return terms;
     }
 }

@@ -69,7 +69,7 @@ class PathController {
                             + " Files with all words in their name come first, and the artifacts take turns.")
     @GetMapping("/paths")
     PathSearch.Result search(
-            @Parameter(description = "Up to 16 words, as for offers. They match the file's name and its folders.")
+            @Parameter(description = "Words, as for offers. They match the file's name and its folders.")
                     @RequestParam(required = false)
                     @Size(max = FileName.MAX_BYTES)
                     @Nullable

@@ -28,7 +28,7 @@ final class PathIndex {
         this.segments = segments;
     }
 
-    /** Empty if the index would take more than {@code roomBytes}. */
+    /** Takes the artifact as {@code OWNER/NAME}. Empty if the index would take more than {@code roomBytes}. */
     static Optional<PathIndex> build(String artifactName, byte[] packed, long roomBytes) {
         Builder builder = new Builder(roomBytes);
         ListingFormat.unpack(packed, builder::add);

@@ -87,7 +87,7 @@ class PathIndexes implements AutoCloseable {
                 .flatMap(slot -> slot.built().stream())
                 .mapToLong(PathIndex::memoryBytes)
                 .sum();
-        Optional<PathIndex> index = PathIndex.build(id.name().value(), packed, BUDGET_BYTES - usedBytes);
+        Optional<PathIndex> index = PathIndex.build(id.toString(), packed, BUDGET_BYTES - usedBytes);
         if (index.isEmpty())
             LOG.warn("Searches leave out {}, because their index is full. Give the tracker a larger heap.", id);
         return index;

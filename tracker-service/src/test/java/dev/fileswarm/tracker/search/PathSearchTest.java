@@ -73,6 +73,22 @@ public class PathSearchTest {
     }
 
     @Test
+    void a_full_path_finds_its_file_and_a_full_name_its_artifact() {
+        push("docs", 1, "protocols/blot.md", "protocols/gel.md");
+
+        assertThat(found(ben.api(), "q=" + ann.name() + "/docs/protocols/blot.md"))
+                .containsExactly("protocols/blot.md");
+        assertThat(found(ben.api(), "q=" + ann.name() + "/docs")).isEmpty();
+        for (String query : List.of(ann.name() + "/doc", ann.name() + "/"))
+            assertThat(ben.api().items("/api/v1/artifacts?q=" + query, 10))
+                    .map(item -> item.path("name").asString())
+                    .containsExactly("docs");
+        for (String other : List.of(ben.name(), "server"))
+            assertThat(ben.api().items("/api/v1/artifacts?q=" + other + "/docs", 10))
+                    .isEmpty();
+    }
+
+    @Test
     void a_copied_listing_is_searched_and_stays_missing_while_its_version_is_tagged() {
         TestVersion first = push("docs", 1, "a");
         TestVersion second = TestVersion.of(ann, "docs", 2);

@@ -1,49 +1,43 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.http.format.Listing;
 import dev.fileswarm.agent.gateway.http.format.Row;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.name.FileExtension;
-import java.text.Normalizer;
+import dev.fileswarm.protocol.name.SearchTerms;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One search for names. Not thread-safe. */
 final class Search {
     static final int MAX_MATCHES = 500;
 
-    private static final int MAX_WORDS = 16;
-    private static final Pattern SPACES = Pattern.compile("(?U)\\s+");
-
-    /** Unicode's block of combining diacritical marks. */
-    private static final char FIRST_ACCENT = 0x300;
-
-    private static final char LAST_ACCENT = 0x36f;
-
     private final String query;
-    private final List<String> words;
+    private final Predicate<String> hasWords;
+    private final @Nullable String extension;
     private boolean isComplete = true;
 
     Search(String query) throws Refusal {
+        if (query.length() > Listing.MAX_QUERY_CHARS)
+            throw new Refusal(400, "a search takes at most " + Listing.MAX_QUERY_CHARS + " characters", "");
+        OfferFilter meant = OfferFilter.ofWords(query).withGlobAsExtension();
         this.query = query;
-        this.words = SPACES.splitAsStream(fold(query)).toList();
-        if (words.size() > MAX_WORDS) throw new Refusal(400, "a search takes at most " + MAX_WORDS + " words", "");
+        this.hasWords = SearchTerms.matcher(Objects.requireNonNullElse(meant.words(), ""));
+        this.extension = meant.extension();
     }
 
     String query() {
         return query;
     }
 
-    /** Whether a path contains every word, ignoring case and accents. A word like {@code *.pdf} matches the extension. */
+    /** Whether the {@code search} command would find a path. */
     boolean matches(String path) {
-        String folded = fold(path);
-        for (String word : words) {
-            if (!folded.contains(word) && !(word.startsWith("*.") && FileExtension.matches(word.substring(2), folded)))
-                return false;
-        }
-        return true;
+        return (extension == null || FileExtension.matches(extension, path)) && hasWords.test(path);
     }
 
     /** Records that there may be further matches. */
@@ -62,15 +56,5 @@ final class Search {
         return matches.stream()
                 .limit(MAX_MATCHES)
                 .sorted(Comparator.comparing(row -> !matches(TreePaths.name(row.path()))));
-    }
-
-    /** Drops case and accents. It runs for each path of a tree, so it uses no regular expression. */
-    private static String fold(String text) {
-        char[] chars = Normalizer.normalize(text, Normalizer.Form.NFKD).toCharArray();
-        int length = 0;
-        for (char next : chars) {
-            if (next < FIRST_ACCENT || next > LAST_ACCENT) chars[length++] = next;
-        }
-        return new String(chars, 0, length).toUpperCase(Locale.ROOT);
     }
 }

@@ -149,7 +149,7 @@ class OversizedRequestsTest {
                 .contains("16 KiB");
         assertThat(askGateway("GET /?q=" + "a+".repeat(1_000), json, ""))
                 .startsWith("HTTP/1.1 400")
-                .contains("16 words");
+                .contains("255 characters");
         assertThat(askGateway("GET /" + "a/".repeat(10_000), json, "")).startsWith("HTTP/1.1 414");
         assertThat(askGateway("GET /", "a".repeat(20_000), "")).startsWith("HTTP/1.1 431");
     }

@@ -67,8 +67,8 @@ class GatewayGuestsTest {
     enum Form {
         PAGE("GET", ""),
         JSON("GET", "?format=json"),
-        SEARCH("GET", "?q=e"),
-        JSON_SEARCH("GET", "?q=e&format=json"),
+        SEARCH("GET", "?q=d"),
+        JSON_SEARCH("GET", "?q=d&format=json"),
         ZIP("GET", "?format=zip"),
         DRIVE("PROPFIND", "");
 
@@ -229,12 +229,13 @@ class GatewayGuestsTest {
     @ParameterizedTest
     @CsvSource({
         "/artifacts/anna/lab/v1/, RESUME+deep, docs/deep/Résumé.txt",
-        "/artifacts/anna/lab/v1/docs/, sume%CC%81, deep/Résumé.txt",
+        "/artifacts/anna/lab/v1/docs/, re%CC%81sume%CC%81, deep/Résumé.txt",
         "/artifacts/anna/lab/, resume, v1/docs/deep/Résumé.txt",
         "/artifacts/anna/, resume, lab/v1/docs/deep/Résumé.txt",
         "/, resume, artifacts/anna/lab/v1/docs/deep/Résumé.txt",
         "/artifacts/anna/, *.txt+deep, lab/v1/docs/deep/Résumé.txt",
         "/files/, *.TXT+note, notes.txt",
+        "/artifacts/anna/lab/v1/, docs/deep/resume.txt, docs/deep/Résumé.txt",
         "/files/, note, notes.txt"
     })
     void searchesAtEachLevel(String path, String query, String match) throws Exception {
@@ -243,6 +244,17 @@ class GatewayGuestsTest {
         assertThat(entries.findValuesAsString("path")).containsExactly(match);
         assertThat(get(path + entries.get(0).path("href").asString()).body())
                 .hasSize(entries.get(0).path("size").asInt());
+    }
+
+    @Test
+    void matchesTheBeginningsOfAnyNumberOfWords() throws Exception {
+        String name = "a b c d e f g h i j k l m n o p QuarterlyReport wi-fi.pdf";
+        agents.push(new TestTree().file(name, "").file("z", "").writeFolder(folder.resolve("wordy")), "wordy");
+        String search = linkTo("anna/wordy") + "?q=";
+
+        for (String query : List.of(name.replace(' ', '+'), "report+wifi", "*.PDF"))
+            assertThat(gateway.text(search + query).body()).as(query).contains("wi-fi.pdf</a>");
+        assertThat(gateway.text(search + "arterly").body()).contains("No names match", "beginnings of words");
     }
 
     @Test
@@ -368,8 +380,9 @@ class GatewayGuestsTest {
         assertThat(gateway.text(link, "Range", "bytes=5-").body()).isEqualTo("slides");
         assertThat(gateway.text(link + "slides.pdf").body()).isEqualTo("%PDF slides");
         assertThat(unzip(gateway.get(link + "?format=zip").body())).containsKey("talk/slides.pdf");
-        for (Form form : List.of(Form.JSON, Form.SEARCH, Form.DRIVE))
+        for (Form form : List.of(Form.JSON, Form.DRIVE))
             assertThat(read(form, link).body()).as("%s", form).contains("slides.pdf");
+        assertThat(gateway.text(link + "?q=sli").body()).contains("href=\"slides.pdf\"");
         assertThat(gateway.text(link, "User-Agent", "rclone/v1.60.1").body()).contains("href=\"slides.pdf\"");
         assertThat(get("/artifacts/anna/talk/v1/").body()).contains("href=\"slides.pdf\"");
     }

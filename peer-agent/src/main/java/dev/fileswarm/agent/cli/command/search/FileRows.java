@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.text.NaturalOrder;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -20,7 +21,7 @@ final class FileRows {
 
     private FileRows() {}
 
-    /** The rows, with as many digits of each id as tell it from the others. For namesakes, a person also gets the time. */
+    /** The rows, with as many digits of each id as tell it from the others. A person gets them in natural order, and namesakes with their times. */
     static Table table(Output output, List<FileRow> rows) {
         boolean withTime = output.isForPerson() && hasNamesakes(rows);
         Table table = withTime
@@ -29,7 +30,8 @@ final class FileRows {
                 : new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID")
                         .optional("PORT", "ADDRESS", "ID");
         int digits = shownDigits(rows);
-        rows.forEach(row -> add(output, table, row, digits, withTime));
+        List<FileRow> shown = output.isForPerson() ? NaturalOrder.sorted(rows, FileRow::name) : rows;
+        shown.forEach(row -> add(output, table, row, digits, withTime));
         return table;
     }
 

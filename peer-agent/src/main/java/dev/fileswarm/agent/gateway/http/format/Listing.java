@@ -19,4 +19,7 @@ public record Listing(
         @Nullable ArtifactVersion version,
         String query,
         Stream<Row> rows,
-        boolean isComplete) {}
+        boolean isComplete) {
+    /** As at the tracker. */
+    public static final int MAX_QUERY_CHARS = 255;
+}

@@ -37,7 +37,9 @@ public final class ListingHtml {
             while (rows.hasNext()) out.write(row(rows.next()));
             out.write("</table>\n");
         } else {
-            out.write("<p class=\"card muted\">" + (isSearch ? "No names match." : "This folder is empty.") + "</p>\n");
+            out.write("<p class=\"card muted\">"
+                    + (isSearch ? "No names match. Search matches the beginnings of words." : "This folder is empty.")
+                    + "</p>\n");
         }
         if (hasArchives) out.write("<form><button name=\"format\" value=\"tar\">Download as tar</button></form>\n");
     }
@@ -68,11 +70,11 @@ public final class ListingHtml {
         return """
             <div class="toolbar">
             <form class="row search" role="search">
-            <input class="grow" type="search" name="q" value="%s" placeholder="Name of a file or folder" aria-label="Search this folder">
+            <input class="grow" type="search" name="q" value="%s" maxlength="%s" placeholder="Name of a file or folder" aria-label="Search this folder">
             <button>Search</button>
             </form>
             %s</div>
-            """.formatted(Escape.markup(query), hasArchives ? zip : "");
+            """.formatted(Escape.markup(query), Listing.MAX_QUERY_CHARS, hasArchives ? zip : "");
     }
 
     private static String row(Row row) {

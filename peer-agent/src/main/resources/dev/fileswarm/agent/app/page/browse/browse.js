@@ -1,6 +1,7 @@
 // The Browse view: every artifact, every file that a peer online offers, and a search inside pushed folders.
 
 import { ago, count, size } from '/kit/format.js';
+import { isSearch, matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo, useState } from '/kit/preact.js';
@@ -19,7 +20,7 @@ import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
 import { ShareFolderButton } from '/page/sync/start.js';
-import { ActionButton, Pending, matcher } from '/page/widgets.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 /**
  * @import { OfferedFile, Version } from '/page/agent/types.js'
@@ -75,7 +76,8 @@ const COLUMNS = [
 export function BrowseView() {
   const agent = useAgent();
   const { params } = useRoute();
-  const query = params.get('q') ?? '';
+  const typed = params.get('q') ?? '';
+  const query = isSearch(typed) ? typed : '';
   const kinds = KINDS.filter(({ key }) => query || key !== 'paths');
   const kind = kinds.find(({ key }) => key === params.get('kind'))?.key ?? '';
   const files = useFiles();
@@ -92,7 +94,7 @@ export function BrowseView() {
   );
   const found = useMemo(() => {
     const matches = matcher(query);
-    return all.filter((row) => matches(`${row.owners.join(' ')}/${row.name}`));
+    return all.filter((row) => matches(row.name, ...row.owners));
   }, [all, query]);
   const rows = useMemo(() => (kind ? found.filter((row) => kind === (row.version ? 'artifacts' : 'files')) : found), [found, kind]);
   const chosen = useMemo(() => rows.filter((row) => selected.has(row.key)), [rows, selected]);
@@ -119,7 +121,7 @@ export function BrowseView() {
     <${ViewHeader} title="Browse" subtitle=${files.data && subtitle}><${DownloadFolder} /><${ShareFolderButton} /><//>
     <${Tabs} label="Kinds" items=${tabs} />
     <div class="toolbar">
-      <${SearchField} label="Search files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
+      <${SearchField} label="Search files" value=${typed} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 &&
       html`<${ActionButton} kind="primary" icon="download" action=${downloadChosen}>Download ${chosen.length} selected<//>`}
     </div>
@@ -154,7 +156,7 @@ function NoRows({ isCurrent, isFiltered }) {
   if (!isCurrent) {
     return html`<${Empty} icon="offline" title="The list is not available">It needs the tracker. <a href=${sharing}>Sharing</a> lists what this machine has.<//>`;
   }
-  if (isFiltered) return html`<${Empty} icon="search" title="No file or folder matches">Try fewer words, or another tab. Files are listed only while their owner is online.<//>`;
+  if (isFiltered) return html`<${Empty} icon="search" title="No file or folder matches">Search matches the beginnings of words. Try fewer words, or another tab. Files are listed only while their owner is online.<//>`;
   return html`<${Empty} icon="folder" title="Nothing is shared yet">
     <a href=${sharing}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
   <//>`;

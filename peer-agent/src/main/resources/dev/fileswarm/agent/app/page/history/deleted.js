@@ -1,6 +1,7 @@
 // The files that a working copy lacks and history has, which can be restored together.
 
 import { ago, count, moment, size } from '/kit/format.js';
+import { matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo, useState } from '/kit/preact.js';
@@ -11,7 +12,7 @@ import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
 import { CopyChoice, useChosenCopy } from '/page/history/held.js';
 import { RestoreTask } from '/page/history/restore.js';
-import { Pending, matcher } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @import { WorkingCopy } from '/page/agent/types.js'

@@ -2,6 +2,7 @@
 
 import { count } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useEffect, useMemo, useRef, useState } from '/kit/preact.js';
@@ -16,7 +17,7 @@ import { isRoot, targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { useConflicts } from '/page/sync/folder.js';
 import { WatchState, folderLink } from '/page/sync/state.js';
-import { ActionButton, Pending, matcher } from '/page/widgets.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { Served, ServedFolder, Watch, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */
@@ -71,7 +72,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
     <${Card} title="Folders" actions=${html`<${ActionButton} kind="small" icon="refresh" action=${refresh}>Check now<//>`} flush>
       <${Table}
         label="Shared folders"
-        rows=${rowsOf(folders, watches, conflicts).filter((folder) => matches(`${folder.name} ${folder.path}`))}
+        rows=${rowsOf(folders, watches, conflicts).filter((folder) => matches(folder.name, folder.path))}
         rowKey=${keyOf}
         columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '21rem', actions: true, render: actions }]}
         empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}

@@ -2,6 +2,7 @@
 
 import { count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
 import { html, useMemo, useState } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
@@ -24,7 +25,7 @@ import { Subscriptions } from '/page/sharing/subscriptions.js';
 import { UpdateDialog } from '/page/sharing/turns.js';
 import { ShareFolderButton } from '/page/sync/start.js';
 import { WatchProblem } from '/page/sync/state.js';
-import { ActionButton, Pending, matcher } from '/page/widgets.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { Served, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */
@@ -89,7 +90,7 @@ function Shared({ items, reload }) {
   const hasFolders = copies.length + watches.length > 0;
   const rows = useMemo(() => {
     const matches = matcher(query);
-    return items.filter((item) => !item.isTree && matches(`${item.name} ${item.path}`));
+    return items.filter((item) => !item.isTree && matches(item.name, item.path));
   }, [items, query]);
   const chosen = useMemo(() => rows.filter((item) => selected.has(keyOf(item))), [rows, selected]);
 

@@ -138,6 +138,13 @@ class FileCommandsTest {
     }
 
     @Test
+    void a_terminal_lists_names_in_natural_order() {
+        for (String name : new String[] {"Zebra", "apple", "part10", "part2"}) tracker.addOffer(name, "Bob", REPORT);
+
+        assertThat(stranger.onTerminal().run("list").out()).containsSubsequence("apple", "part2", "part10", "Zebra");
+    }
+
+    @Test
     void a_long_name_is_cut_in_the_middle_on_a_terminal_only() {
         String name = "a".repeat(200) + "z".repeat(51) + ".mkv";
         tracker.addOffer(name, "Bob", REPORT);

@@ -1,16 +1,14 @@
-package dev.fileswarm.tracker.content;
+package dev.fileswarm.protocol.name;
 
 import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Adjacent letters, digits and their marks in a text. Indexing scans millions of names, for which regular expressions are too slow.
  *
  * @param isUnspaced whether its script has no spaces between words
  */
-@NullMarked
 record LetterRun(String text, int start, boolean isUnspaced) {
     static List<LetterRun> in(String text) {
         List<LetterRun> runs = new ArrayList<>();

@@ -1,14 +1,14 @@
-package dev.fileswarm.tracker.content;
+package dev.fileswarm.protocol.name;
 
 import java.text.Normalizer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
+import java.util.stream.Stream;
 
 /**
  * Tokenizes names and queries. A name matches if each term of the query is a prefix of one of the name's terms.
@@ -20,9 +20,10 @@ import org.jspecify.annotations.NullMarked;
  * indexed without its punctuation, so {@code wi-fi} has the term {@code wifi}.
  *
  * <p>Terms contain only letters, digits and marks, so they need no quoting in a regular expression.
+ *
+ * <p>{@code web/kit/match.js} has the same rule. Both are tested with docs/internals/search-vectors.txt.
  */
-@NullMarked
-final class SearchTerms {
+public final class SearchTerms {
     /** Suffixes are truncated to this many code points, which keeps the index linear in the length of a name. */
     private static final int MAX_SUFFIX = 8;
 
@@ -31,7 +32,9 @@ final class SearchTerms {
 
     private static final int MAX_COMPOUND_WORDS = 4;
 
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
+    /** Each term may cost the tracker a query. The first terms narrow a search enough. */
+    private static final int MAX_QUERY_TERMS = 32;
+
     /** A dash, an underscore, an apostrophe, a dot that does not start the extension, or a space before a number. */
     private static final Pattern JOINER = Pattern.compile("[\\p{Pd}_'’]|\\.(?!\\p{L}\\p{Alnum}*$)| (?=\\d)");
 
@@ -48,7 +51,7 @@ final class SearchTerms {
     private SearchTerms() {}
 
     /** Returns the terms to store for a name. */
-    static List<String> ofName(String name) {
+    public static List<String> ofName(String name) {
         Set<String> terms = new LinkedHashSet<>();
         addTerms(name, 1, terms);
         addParts(isAscii(name) ? name : Normalizer.normalize(name, Normalizer.Form.NFKC), terms);
@@ -57,19 +60,35 @@ final class SearchTerms {
     }
 
     /** Returns the terms to look for, in the order of the query. */
-    static List<String> ofQuery(String query) {
+    public static List<String> ofQuery(String query) {
         Set<String> terms = new LinkedHashSet<>();
         addTerms(query, MAX_SUFFIX, terms);
-        return List.copyOf(terms);
+        return terms.stream().limit(MAX_QUERY_TERMS).toList();
     }
 
-    /** Counts the distinct words that spaces and punctuation separate. */
-    static long countWords(String text) {
-        return WORD.matcher(fold(text))
-                .results()
-                .map(MatchResult::group)
-                .distinct()
-                .count();
+    /** Returns a test for paths that no index holds. Each term of the query must match in one of the path's names. */
+    public static Predicate<String> matcher(String query) {
+        List<String> wanted = ofQuery(query);
+        return path -> {
+            if (wanted.isEmpty()) return true;
+            // Finding the terms is slow, and this rules out most paths.
+            String letters = withoutJoiners(fold(path));
+            if (!wanted.stream().allMatch(letters::contains)) return false;
+            List<String> terms = Stream.of(path.split("/"))
+                    .flatMap(name -> ofName(name).stream())
+                    .toList();
+            return wanted.stream().allMatch(start -> terms.stream().anyMatch(term -> term.startsWith(start)));
+        };
+    }
+
+    private static String withoutJoiners(String text) {
+        StringBuilder letters = new StringBuilder(text.length());
+        for (int at = 0; at < text.length(); at++) {
+            char next = text.charAt(at);
+            if ("_'’. ".indexOf(next) < 0 && Character.getType(next) != Character.DASH_PUNCTUATION)
+                letters.append(next);
+        }
+        return letters.toString();
     }
 
     /** Adds each spaced word, and a window at every {@code step} code points of unspaced text. */
