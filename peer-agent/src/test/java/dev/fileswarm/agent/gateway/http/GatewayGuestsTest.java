@@ -3,12 +3,16 @@ package dev.fileswarm.agent.gateway.http;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.gateway.http.TestGateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
@@ -63,8 +67,8 @@ class GatewayGuestsTest {
     enum Form {
         PAGE("GET", ""),
         JSON("GET", "?format=json"),
-        SEARCH("GET", "?q=e"),
-        JSON_SEARCH("GET", "?q=e&format=json"),
+        SEARCH("GET", "?q=d"),
+        JSON_SEARCH("GET", "?q=d&format=json"),
         ZIP("GET", "?format=zip"),
         DRIVE("PROPFIND", "");
 
@@ -132,11 +136,60 @@ class GatewayGuestsTest {
                 .contains("v1 by anna", "1.4 MiB", "&lt;b&gt;&amp;&quot;")
                 .doesNotContain(ODD_NAME, "<script");
         assertThat(all("href=\"(.*?)\"", page))
-                .containsExactly("%3Cb%3E%26%22..%5Cx", "deep/", "empty/", "large", "near", "outer", "zero");
+                .containsExactly("deep/", "empty/", "%3Cb%3E%26%22..%5Cx", "large", "near", "outer", "zero");
         assertThat(all("name=\"format\" value=\"(.*?)\"", page)).containsExactly("zip", "tar");
         assertThat(get(LAB + "?q=%22%3E%3Cscript").body())
                 .contains("No names match")
                 .doesNotContain("<script");
+    }
+
+    @Test
+    void showsFoldersFirstAndNamesInNaturalOrder() throws Exception {
+        TestTree mixed = new TestTree();
+        for (String name : List.of("Zebra", "apple", "part010", "part2", "Éclair")) mixed.file(name, "");
+        agents.push(mixed.writeFolder(folder.resolve("mixed")), "mixed");
+        Files.createDirectory(folder.resolve("mixed/zoo"));
+        agents.push(folder.resolve("mixed"), "mixed");
+        String names = "<a href=.*?>(.*?)</a>";
+
+        assertThat(all(names, gateway.text(linkTo("anna/mixed")).body()))
+                .containsExactly("zoo/", "apple", "Éclair", "part2", "part010", "Zebra");
+        assertThat(all(names, get("/artifacts/anna/mixed/").body())).containsExactly("latest/", "v2/", "v1/");
+    }
+
+    @Test
+    void showsAHugeFolderWholeWithoutSortingIt() throws Exception {
+        List<Row> rows = IntStream.range(0, 20_001)
+                .<Row>mapToObj(i -> new Row.Folder("run-" + (30_000 - i)))
+                .toList();
+        ServedFolder.Children children = rows::stream;
+
+        assertThat(children.listForPeople().toList()).isEqualTo(rows);
+    }
+
+    @Test
+    void tellsAGuestInPlainWordsThatAFileIsWithdrawn() throws Exception {
+        Path file = Files.writeString(folder.resolve("gone.bin"), "gone");
+        String content = TestTree.idOf(Files.readAllBytes(file)).toString();
+        Agent carl = agents.agent("carl");
+        carl.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
+        String link = link(GuestLinkRequest.ofFile(content, "gone.bin", 600));
+
+        carl.withdraw(List.of("gone.bin"));
+
+        await().until(() -> gateway.head(link).statusCode() == 404);
+        assertThat(gateway.text(link, "Accept", "text/html").body())
+                .contains("no longer shared", "ask for a new link")
+                .doesNotContain(content.substring(0, 8), "fileswarm list");
+    }
+
+    @Test
+    void tellsAGuestInPlainWordsThatNoMachineHasAFile() {
+        AgentException failure = GuestLinks.explain(ErrorCode.NO_SOURCE.exception("no source for 3fa85f64", "list"));
+
+        assertThat(Refusal.statusOf(failure)).isEqualTo(503);
+        assertThat(failure).hasMessage("the computer that has these files cannot be reached");
+        assertThat(failure.advice().text()).isEqualTo("open the link again later, or tell its owner");
     }
 
     @Test
@@ -176,12 +229,13 @@ class GatewayGuestsTest {
     @ParameterizedTest
     @CsvSource({
         "/artifacts/anna/lab/v1/, RESUME+deep, docs/deep/Résumé.txt",
-        "/artifacts/anna/lab/v1/docs/, sume%CC%81, deep/Résumé.txt",
+        "/artifacts/anna/lab/v1/docs/, re%CC%81sume%CC%81, deep/Résumé.txt",
         "/artifacts/anna/lab/, resume, v1/docs/deep/Résumé.txt",
         "/artifacts/anna/, resume, lab/v1/docs/deep/Résumé.txt",
         "/, resume, artifacts/anna/lab/v1/docs/deep/Résumé.txt",
         "/artifacts/anna/, *.txt+deep, lab/v1/docs/deep/Résumé.txt",
         "/files/, *.TXT+note, notes.txt",
+        "/artifacts/anna/lab/v1/, docs/deep/resume.txt, docs/deep/Résumé.txt",
         "/files/, note, notes.txt"
     })
     void searchesAtEachLevel(String path, String query, String match) throws Exception {
@@ -190,6 +244,17 @@ class GatewayGuestsTest {
         assertThat(entries.findValuesAsString("path")).containsExactly(match);
         assertThat(get(path + entries.get(0).path("href").asString()).body())
                 .hasSize(entries.get(0).path("size").asInt());
+    }
+
+    @Test
+    void matchesTheBeginningsOfAnyNumberOfWords() throws Exception {
+        String name = "a b c d e f g h i j k l m n o p QuarterlyReport wi-fi.pdf";
+        agents.push(new TestTree().file(name, "").file("z", "").writeFolder(folder.resolve("wordy")), "wordy");
+        String search = linkTo("anna/wordy") + "?q=";
+
+        for (String query : List.of(name.replace(' ', '+'), "report+wifi", "*.PDF"))
+            assertThat(gateway.text(search + query).body()).as(query).contains("wi-fi.pdf</a>");
+        assertThat(gateway.text(search + "arterly").body()).contains("No names match", "beginnings of words");
     }
 
     @Test
@@ -315,8 +380,9 @@ class GatewayGuestsTest {
         assertThat(gateway.text(link, "Range", "bytes=5-").body()).isEqualTo("slides");
         assertThat(gateway.text(link + "slides.pdf").body()).isEqualTo("%PDF slides");
         assertThat(unzip(gateway.get(link + "?format=zip").body())).containsKey("talk/slides.pdf");
-        for (Form form : List.of(Form.JSON, Form.SEARCH, Form.DRIVE))
+        for (Form form : List.of(Form.JSON, Form.DRIVE))
             assertThat(read(form, link).body()).as("%s", form).contains("slides.pdf");
+        assertThat(gateway.text(link + "?q=sli").body()).contains("href=\"slides.pdf\"");
         assertThat(gateway.text(link, "User-Agent", "rclone/v1.60.1").body()).contains("href=\"slides.pdf\"");
         assertThat(get("/artifacts/anna/talk/v1/").body()).contains("href=\"slides.pdf\"");
     }
