@@ -254,6 +254,11 @@ final class Browser implements AutoCloseable {
         awaitPaint();
     }
 
+    /** As a person does who clicks through the warning about a tracker's own certificate. */
+    void acceptUnknownCertificates() {
+        driver.executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
+    }
+
     /** Takes an IANA name, such as {@code Asia/Tokyo}. */
     void useTimeZone(String zone) {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
