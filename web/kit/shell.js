@@ -12,7 +12,7 @@ import { Toasts } from './toast.js';
 /** @import { Ref, View } from './preact.js' */
 /** @import { Tone } from './status.js' */
 
-/** @typedef {{label: string, href: string, current?: boolean, count?: number, icon?: IconName}} Link */
+/** @typedef {{label: string, href: string, current?: boolean, count?: number, warns?: boolean, icon?: IconName}} Link `warns`: the count includes a warning */
 
 /**
  * @param {object} props
@@ -64,12 +64,12 @@ function useFocusOnNavigation(main) {
 }
 
 /** @param {Link} link */
-function navLink({ label, icon, href, current, count }) {
+function navLink({ label, icon, href, current, count, warns }) {
   return html`
     <a key=${label} href=${href} aria-current=${current ? 'page' : undefined}>
       ${icon && html`<${Icon} name=${icon} />`}
       <span>${label}</span>
-      ${count ? html`<span class="count">${number(count)}</span>` : null}
+      ${count ? html`<span class=${warns ? 'count warns' : 'count'} title=${warns ? 'Includes a warning' : undefined}>${number(count)}</span>` : null}
     </a>
   `;
 }

@@ -33,7 +33,7 @@ public final class Notices implements AutoCloseable {
     /** Unread texts that are kept; no more are taken from the tracker or from private links until some are read. */
     public static final int MAX_TALK = 2_000;
 
-    /** Other notices that are kept; the oldest give way. */
+    /** Unread notices of each other kind that are kept; the oldest of that kind give way. */
     static final int MAX_OTHERS = 500;
 
     /** Read notices that followers may not have seen yet. */
@@ -308,17 +308,20 @@ public final class Notices implements AutoCloseable {
         }
     }
 
-    /** The oldest that are no talk, as many as are too many with those that come; they are taken out. */
+    /** Takes out and returns the oldest notices of each kind that the coming ones would bring over its limit. */
     private List<NoticeEntry> givingWay(List<NoticeEntry> coming) {
-        long more = coming.stream().filter(entry -> !entry.notice().isTalk()).count();
+        Map<Notice.Kind, Long> more = coming.stream()
+                .filter(entry -> !entry.notice().isTalk())
+                .collect(Collectors.groupingBy(entry -> entry.notice().kind(), Collectors.counting()));
+        List<NoticeEntry> oldest = new ArrayList<>();
         lock.lock();
         try {
-            long tooMany = unread.size() - unreadTalk + more - MAX_OTHERS;
-            if (tooMany <= 0) return List.of();
-            List<NoticeEntry> oldest = unread.values().stream()
-                    .filter(entry -> !entry.notice().isTalk())
-                    .limit(tooMany)
-                    .toList();
+            more.forEach((kind, count) -> {
+                List<NoticeEntry> kept = unread.values().stream()
+                        .filter(entry -> entry.notice().kind() == kind)
+                        .toList();
+                oldest.addAll(kept.subList(0, Math.clamp(kept.size() + count - MAX_OTHERS, 0, kept.size())));
+            });
             oldest.forEach(entry -> unread.remove(entry.number()));
             return oldest;
         } finally {

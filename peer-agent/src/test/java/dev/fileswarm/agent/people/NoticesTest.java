@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.event.Notice;
@@ -169,6 +170,35 @@ class NoticesTest {
         assertThat(notices.unread()).hasSize(1 + Notices.MAX_OTHERS);
         assertThat(notices.unread().get(0).notice()).isEqualTo(message("m1", "first"));
         assertThat(notices.unread().get(1).notice()).isEqualTo(new Notice.PeerCame("p7"));
+    }
+
+    @Test
+    void routine_notices_displace_no_news_and_no_warning_also_after_a_restart() {
+        List<Notice> notable = List.of(
+                Notice.Note.ofNews(Advice.of("a guest has uploaded scan.pdf")),
+                Notice.Note.ofWarning(Advice.of("the watch is held"), null),
+                new Notice.Unshared("a.txt", "/a.txt", "id", "has changed", /* partly= */ false));
+        notable.forEach(notices::add);
+        for (int i = 0; i < Notices.MAX_OTHERS + 20; i++)
+            notices.addInPassing(new Notice.ServeStarted("bob", "file" + i, "id"));
+        notices.close();
+
+        notices = new Notices(catalogue, Clock.system());
+
+        assertThat(notices.unread().stream().map(NoticeEntry::notice))
+                .hasSize(notable.size() + Notices.MAX_OTHERS)
+                .startsWith(notable.toArray(Notice[]::new));
+    }
+
+    @Test
+    void news_displaces_only_older_news() {
+        Notice warning = Notice.Note.ofWarning(Advice.of("the watch is held"), null);
+        notices.add(warning);
+        for (int i = 0; i <= Notices.MAX_OTHERS; i++) notices.addInPassing(Notice.Note.ofNews(Advice.of("news " + i)));
+
+        assertThat(notices.unread().stream().map(NoticeEntry::notice))
+                .hasSize(1 + Notices.MAX_OTHERS)
+                .startsWith(warning, Notice.Note.ofNews(Advice.of("news 1")));
     }
 
     @Test

@@ -31,7 +31,7 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
             Map<String, SyncInvitation> invitations) {}
 
     /** An unread notice that is no message, with its text for people. */
-    record Activity(long number, Instant at, String text, Notice notice) {}
+    record Activity(long number, Instant at, Notice.Kind kind, String text, Notice notice) {}
 
     /** A text for one peer. A private text never falls back to the tracker. */
     record Outgoing(String to, String text, boolean isPrivate) {
@@ -80,6 +80,7 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
                 .map(entry -> new Activity(
                         entry.number(),
                         entry.at(),
+                        entry.notice().kind(),
                         NoticeLines.of(entry.notice()).text(),
                         entry.notice()))
                 .toList();

@@ -43,6 +43,7 @@ record StatusRoutes(
             List<Invitation> invitations,
             long unreadMessages,
             long unreadNews,
+            long unreadWarnings,
             long tableRevision,
             String downloadFolder,
             boolean hasGateway,
@@ -97,13 +98,16 @@ record StatusRoutes(
                 monitor.uploads(),
                 agent.trees().watches(),
                 invitations,
-                unread.stream().filter(entry -> entry.notice().isTalk()).count(),
-                unread.stream()
-                        .filter(entry -> entry.notice() instanceof Notice.Note note && note.isNews())
-                        .count(),
+                count(unread, Notice.Kind.TALK),
+                count(unread, Notice.Kind.NEWS),
+                count(unread, Notice.Kind.WARNING),
                 monitor.tableRevision(),
                 downloadFolder.get().toString(),
                 monitor.isGatewayRunning(),
                 monitor.gatewayCacheBytes());
+    }
+
+    private static long count(List<NoticeEntry> entries, Notice.Kind kind) {
+        return entries.stream().filter(entry -> entry.notice().kind() == kind).count();
     }
 }

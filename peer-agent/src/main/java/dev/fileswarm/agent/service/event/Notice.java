@@ -35,6 +35,24 @@ import java.util.List;
     @JsonSubTypes.Type(value = Notice.Note.class, name = "note")
 })
 public sealed interface Notice {
+    /** What a notice means to the user. The inbox limits each kind on its own, so that no kind displaces another. */
+    enum Kind {
+        TALK,
+        WARNING,
+        NEWS,
+        /** Happens in ordinary work, and possibly hundreds of times a minute. */
+        ROUTINE
+    }
+
+    default Kind kind() {
+        return switch (this) {
+            case Message _, PrivateText _ -> Kind.TALK;
+            case Unshared _, KeyChanged _, PrivateBroke _ -> Kind.WARNING;
+            case Note note when note.needsAttention() -> note.isNews() ? Kind.NEWS : Kind.WARNING;
+            default -> Kind.ROUTINE;
+        };
+    }
+
     /** Whether it outlives the agent's process until somebody has read it; others tell of a moment. */
     default boolean isLasting() {
         return switch (this) {
@@ -73,7 +91,7 @@ public sealed interface Notice {
 
     /** Whether it is what somebody said: never dropped before it was read. */
     default boolean isTalk() {
-        return this instanceof Message || this instanceof PrivateText;
+        return kind() == Kind.TALK;
     }
 
     record PeerCame(String peer) implements Notice {}

@@ -45,7 +45,7 @@ export function App() {
   const counts = {
     transfers: agent.downloads.filter((download) => download.state === 'running').length,
     sharing: agent.watches.filter((watch) => watch.state === 'held' || watch.conflicts.length > 0).length,
-    people: agent.unreadMessages + agent.unreadNews,
+    people: agent.unreadMessages + agent.unreadNews + agent.unreadWarnings,
   };
   const nav = SECTIONS.map(({ key, label, icon }) => ({
     label,
@@ -53,6 +53,7 @@ export function App() {
     href: href([key]),
     current: key === section,
     count: counts[key] || undefined,
+    warns: key === 'people' && agent.unreadWarnings > 0,
   }));
   return html`<${AgentContext.Provider} value=${agent}>
     <${Shell}

@@ -12,6 +12,7 @@
  * @property {Invitation[]} invitations
  * @property {number} unreadMessages
  * @property {number} unreadNews
+ * @property {number} unreadWarnings
  * @property {number} tableRevision
  * @property {string} downloadFolder
  * @property {boolean} hasGateway
@@ -81,7 +82,7 @@
  * @typedef {{artifact: string, fileName: string}} OfferNotice
  * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[],
  *   offers: Record<string, OfferNotice>, invitations: Record<string, Invitation>}} People
- * @typedef {{number: number, at: string, text: string, notice: any}} Activity
+ * @typedef {{number: number, at: string, kind: 'WARNING' | 'NEWS' | 'ROUTINE', text: string, notice: any}} Activity
  */
 
 /**

@@ -11,7 +11,6 @@ import { ActionButton, Pending } from '/page/widgets.js';
 /** @import { Activity } from '/page/agent/types.js' */
 
 const INTERVAL_MILLIS = 2_000;
-const WARNINGS = new Set(['key-changed', 'unshared', 'tracker-gone', 'tracker-refused', 'private-broke', 'serve-refused']);
 
 export function ActivityLog() {
   /** @type {{data?: ?Activity[], error?: ?Error, refresh: () => void}} */
@@ -20,21 +19,32 @@ export function ActivityLog() {
   if (data.length === 0) {
     return html`<${Card}><${Empty} icon="clock" title="Nothing new">Uploads by guests, changes by colleagues and warnings appear here.<//><//>`;
   }
-  const clear = () => post('read', { numbers: data.map((entry) => entry.number) }).then(refresh);
-  return html`<${Card} title="Unread" actions=${html`<${ActionButton} action=${clear}>Mark as read<//>`} flush>
+  const routine = data.filter((entry) => entry.kind === 'ROUTINE');
+  const notable = data.filter((entry) => entry.kind !== 'ROUTINE');
+  return html`
+    <${Unread} title="News and warnings" entries=${notable} refresh=${refresh} />
+    <${Unread} title="Other activity" entries=${routine} refresh=${refresh} />
+  `;
+}
+
+/** @param {{title: string, entries: Activity[], refresh: () => void}} props */
+function Unread({ title, entries, refresh }) {
+  if (entries.length === 0) return null;
+  const clear = () => post('read', { numbers: entries.map((entry) => entry.number) }).then(refresh);
+  return html`<${Card} title=${title} actions=${html`<${ActionButton} action=${clear}>Mark as read<//>`} flush>
     <ol class="activity">
-      ${data.toReversed().map(
-        ({ number, at, text, notice }) => html`<li key=${number}>
+      ${entries.toReversed().map(
+        ({ number, at, kind, text }) => html`<li key=${number}>
           <time class="muted">${moment(at)}</time>
-          <span class="wrap">${badgeOf(notice)} ${text}</span>
+          <span class="wrap">${badgeOf(kind)} ${text}</span>
         </li>`,
       )}
     </ol>
   <//>`;
 }
 
-/** @param {Activity['notice']} notice */
-function badgeOf({ type, needsAttention, isNews }) {
-  if (isNews) return html`<${Badge} tone="accent">New<//>`;
-  return (WARNINGS.has(type) || needsAttention) && html`<${Badge} tone="warning">Warning<//>`;
+/** @param {Activity['kind']} kind */
+function badgeOf(kind) {
+  if (kind === 'NEWS') return html`<${Badge} tone="accent">New<//>`;
+  return kind === 'WARNING' && html`<${Badge} tone="warning">Warning<//>`;
 }

@@ -27,13 +27,13 @@ const MAX_LISTED = 200;
 
 /** @param {{tab?: string, peer?: string}} props */
 export function PeopleView({ tab, peer }) {
-  const { status, isConnected, unreadNews } = useAgent();
+  const { status, isConnected, unreadNews, unreadWarnings } = useAgent();
   /** @type {{data?: ?People, error?: ?Error, refresh: () => void}} */
   const { data, error, refresh } = usePoll((signal) => get('people', signal), INTERVAL_MILLIS, []);
   const showsActivity = tab === 'activity';
   const tabs = [
     { label: 'Messages', href: href(['people']), current: !showsActivity },
-    { label: 'News', href: href(['people', 'activity']), current: showsActivity, count: unreadNews || undefined },
+    { label: 'News', href: href(['people', 'activity']), current: showsActivity, count: unreadNews + unreadWarnings, warns: unreadWarnings > 0 },
   ];
   const others = data?.online.filter((name) => name !== status.name);
   const header = html`
