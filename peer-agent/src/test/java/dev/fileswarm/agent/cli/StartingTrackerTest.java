@@ -106,6 +106,18 @@ class StartingTrackerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"x/tracker", "x"})
+    void admin_finds_the_tracker_in_the_home_that_it_is_given(String place) throws IOException {
+        Path data = Files.createDirectories(folder.resolve(place));
+        Files.writeString(data.resolve("operator-token"), "token");
+
+        assertThat(new CommandLineRunner(folder)
+                        .run("--home", "x", "admin", "members")
+                        .err())
+                .contains("the tracker of " + data + " is still starting");
+    }
+
     private static void awaitText(ByteArrayOutputStream said, String text, Thread agent) {
         await().until(() -> !agent.isAlive() || said.toString(UTF_8).contains(text));
         assertThat(said.toString(UTF_8)).contains(text);

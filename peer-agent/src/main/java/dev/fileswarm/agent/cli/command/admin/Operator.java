@@ -117,7 +117,7 @@ final class Operator implements AutoCloseable {
 
     private @Nullable TrackerFolder usualFolder() throws IOException {
         Trackers.Choice chosen = invocation.trackers();
-        for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings())) {
+        for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings(), invocation.home())) {
             if (!chosen.isNamed() || usual.isAt(chosen.addresses().getFirst())) return usual;
         }
         return null;
@@ -136,7 +136,7 @@ final class Operator implements AutoCloseable {
                     Advice.toRepeat("check --data; if the tracker is still starting, repeat the command"));
         }
         if (local != null) return read(local.tokenFile());
-        for (TrackerFolder usual : TrackerFolder.usual(surroundings)) requireStarted(usual);
+        for (TrackerFolder usual : TrackerFolder.usual(surroundings, invocation.home())) requireStarted(usual);
         throw new CommandFailure(
                 ErrorCode.OPERATOR_TOKEN_REQUIRED,
                 "admin needs the tracker's operator token",

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The data folder of a tracker on this machine. */
@@ -19,13 +21,19 @@ record TrackerFolder(Path path) {
     private static final Path OF_SERVICE = Path.of("/var/lib/fileswarm-tracker");
     private static final Duration MAX_START_TIME = Duration.ofMinutes(5);
 
-    /** The usual folders whose token this account can read: its own tracker's, and the system service's. */
-    static List<TrackerFolder> usual(Surroundings surroundings) {
+    /** The usual folders whose token this account can read: in the command's home, the account's own, and the system service's. */
+    static List<TrackerFolder> usual(Surroundings surroundings, Home chosen) {
+        Path named = Objects.requireNonNullElse(chosen.shared(), chosen.folder());
         String home = surroundings.environment().getOrDefault("FILESWARM_HOME", "");
         Path parent = home.isBlank()
                 ? surroundings.userHome().resolve(TrackerFile.DEFAULT_HOME)
                 : surroundings.resolve(Path.of(home));
-        return Stream.of(parent.resolve(TrackerFile.DEFAULT_FOLDER), OF_SERVICE)
+        return Stream.of(
+                        named.resolve(TrackerFile.DEFAULT_FOLDER),
+                        named,
+                        parent.resolve(TrackerFile.DEFAULT_FOLDER),
+                        OF_SERVICE)
+                .distinct()
                 .map(TrackerFolder::new)
                 .filter(folder -> Files.isReadable(folder.tokenFile()))
                 .toList();
