@@ -11,9 +11,11 @@ import org.jspecify.annotations.NullMarked;
  * @param reference such as {@code anna/model:v7}
  * @param origin pushed, snapshot or downloaded
  * @param isComplete false if only a part of the tree was downloaded
+ * @param isFile whether the copy is a single file, and no folder
  */
 @NullMarked
-public record ServedTree(Reference reference, String origin, ContentId body, String path, boolean isComplete) {
+public record ServedTree(
+        Reference reference, String origin, ContentId body, String path, boolean isComplete, boolean isFile) {
     public ArtifactId artifact() {
         return reference.artifact();
     }

@@ -37,7 +37,8 @@ class FolderSurveyTest {
                                         "downloaded",
                                         TestIds.content("body"),
                                         path,
-                                        /* isComplete= */ true))
+                                        /* isComplete= */ true,
+                                        /* isFile= */ false))
                                 .toList(),
                         paths.stream()
                                 .map(path -> new FolderStatus(

@@ -56,9 +56,7 @@ class SyncTest extends SyncFixture {
         assertThat(awaitEqual(TEAM)).isEqualTo(Map.of("a.txt", "Ben's", "renamed/b.txt", "bee"));
         assertThat(statusOf("anna").version()).isEqualTo(4);
         assertThat(statusOf("ben").recent().stream().map(SyncChange::summary))
-                .startsWith(
-                        "carl changed \"renamed/b.txt\", \"sub/b.txt\" (1 deleted or renamed) in v4",
-                        "ben changed \"a.txt\" in v3");
+                .startsWith("carl moved \"renamed/b.txt\" in v4", "ben changed \"a.txt\" in v3");
     }
 
     @Test

@@ -45,11 +45,19 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
      * @param name a file's name, or a reference such as {@code anna/model:v7}
      */
     record Served(
-            String origin, boolean isTree, boolean isComplete, String name, String content, long size, String path) {
+            String origin,
+            boolean isTree,
+            boolean isFile,
+            boolean isComplete,
+            String name,
+            String content,
+            long size,
+            String path) {
         static Served of(String origin, Share file) {
             return new Served(
                     origin,
                     /* isTree= */ false,
+                    /* isFile= */ true,
                     /* isComplete= */ true,
                     file.name(),
                     file.content(),
@@ -62,6 +70,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             return new Served(
                     tree.origin(),
                     /* isTree= */ true,
+                    tree.isFile(),
                     tree.isComplete(),
                     tree.reference().toString(),
                     tree.body().toString(),

@@ -32,6 +32,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map<String, List<String>> conflicts) {
 
+    public static final WatchReport NONE = new WatchReport(List.of(), List.of(), Map.of());
+
     private static final int MAX_CHANGES = 3;
 
     /** Asks the running agent. Without one, the stored watches are idle. */

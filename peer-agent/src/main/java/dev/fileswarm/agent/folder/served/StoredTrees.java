@@ -65,7 +65,11 @@ public final class StoredTrees {
                         copy.origin().name().toLowerCase(Locale.ROOT),
                         copy.body(),
                         copy.path(),
-                        !isPart(copy, folder)));
+                        !isPart(copy, folder),
+                        Files.isRegularFile(
+                                copy.origin() == ServedCopy.Origin.SNAPSHOT
+                                        ? folder.snapshot()
+                                        : Path.of(copy.path()))));
     }
 
     private static boolean isPart(ServedCopy copy, ServedCopyFolder folder) {

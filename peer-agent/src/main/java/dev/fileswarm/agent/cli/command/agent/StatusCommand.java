@@ -24,8 +24,11 @@ import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +52,10 @@ public final class StatusCommand extends Command {
         }
         output().line(status.name() + " at " + status.tracker() + ": " + status.trackerState());
         output().line("listening on " + ports(status) + ", " + Count.of(status.links(), "connection"));
-        output().line(Count.of(status.shares(), "file") + (address.get().isOfThisRelease() ? servedArtifacts() : "")
+        WatchReport watches = address.get().isOfThisRelease() ? WatchReport.of(invocation()) : WatchReport.NONE;
+        output().line((address.get().isOfThisRelease()
+                        ? countShared(status, watches)
+                        : Count.of(status.shares(), "file"))
                 + " shared, "
                 + Count.of(status.downloads(), "download")
                 + " running, "
@@ -58,14 +64,18 @@ public final class StatusCommand extends Command {
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
-        printDetails(address.get(), agent, status, fields);
+        printDetails(address.get(), agent, status, watches, fields);
         output().result(fields);
         return ExitStatus.OK;
     }
 
     /** An agent of another release tells only its status, and stays as it is. */
     private void printDetails(
-            LocalApiAddress address, AgentService agent, AgentStatus status, Map<String, Object> fields)
+            LocalApiAddress address,
+            AgentService agent,
+            AgentStatus status,
+            WatchReport watches,
+            Map<String, Object> fields)
             throws IOException {
         try {
             address.requireThisRelease();
@@ -76,7 +86,6 @@ public final class StatusCommand extends Command {
         }
         SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         printHistory(agent, fields);
-        WatchReport watches = WatchReport.of(invocation());
         fields.putAll(watches.print(
                 output(), status.trackerState().equals(AgentStatus.CONNECTED) ? watches.members(agent) : Map.of()));
         // Counting would wait for the tracker's first answer.
@@ -119,13 +128,16 @@ public final class StatusCommand extends Command {
             output().line("  " + Sizes.of(part.bytes()) + " of it in " + Printable.escaped(part.path()));
     }
 
-    private String servedArtifacts() throws IOException {
-
-        long count = StoredTrees.served(home().file(HomeFile.STORE)).stream()
-                .map(ServedTree::artifact)
-                .distinct()
-                .count();
-        return count == 0 ? "" : " and " + Count.of(count, "artifact");
+    /** An artifact counts once, however many versions and copies of it are served. A sync has no served copy. */
+    private String countShared(AgentStatus status, WatchReport watches) throws IOException {
+        Map<ArtifactId, Boolean> isFile = new HashMap<>();
+        for (ServedTree copy : StoredTrees.served(home().file(HomeFile.STORE)))
+            isFile.merge(copy.artifact(), copy.isFile(), Boolean::logicalAnd);
+        watches.watches().forEach(watch -> isFile.putIfAbsent(watch.artifact(), false));
+        int folders = Collections.frequency(isFile.values(), false);
+        int files = status.shares() + isFile.size() - folders;
+        if (folders == 0) return Count.of(files, "file");
+        return Count.of(folders, "folder") + (files == 0 ? "" : " and " + Count.of(files, "file"));
     }
 
     /** Where peers reach the agent. */

@@ -16,9 +16,11 @@ import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -98,16 +100,43 @@ public final class ReadersCommand extends Command {
 
     private void list(Reference artifact) throws IOException, AgentException, InterruptedException {
         Optional<ReaderList> list = agent().call(agent -> agent.readers().list(artifact));
+        List<ReaderList.Reader> listed = list.map(ReaderList::readers).orElse(List.of());
+        List<String> writers = list.isPresent() ? writersOf(artifact) : List.of();
+        Map<String, String> roles = new LinkedHashMap<>();
+        list.ifPresent(found -> roles.put(found.owner().toString(), "owner"));
+        writers.forEach(writer -> roles.putIfAbsent(writer, "writer"));
+
         Table table = new Table(output(), "reader", "READER", "STATE");
-        for (ReaderList.Reader reader : list.map(ReaderList::readers).orElse(List.of())) {
+        for (ReaderList.Reader reader : listed) {
+            String role = Objects.requireNonNullElse(roles.remove(reader.name()), "active");
             table.add(
                     new TreeMap<>(Map.of("name", reader.name(), "stale", reader.stale())),
                     reader.name(),
-                    reader.stale() ? "no access: " + reader.whyStale() : "active");
+                    reader.stale() ? "no access: " + reader.whyStale() : role);
         }
-        table.print(list.map(ReaderOptions::describe).orElse(artifact + " is public: every machine can read it"));
+        // A program's lines are the entries of the list, which "remove" takes.
+        if (!output().isJson()) roles.forEach((machine, role) -> table.add(Map.of(), machine, role));
+        table.print(artifact + " is public: every machine can read it");
         output().result(new TreeMap<>(
-                Map.of("artifact", artifact, "private", list.isPresent(), "count", table.size())));
+                Map.of("artifact", artifact, "private", list.isPresent(), "count", listed.size(), "writers", writers)));
+    }
+
+    /** The readers are still worth listing while a restored tracker lacks the latest list of writers. */
+    private List<String> writersOf(Reference artifact) throws IOException, InterruptedException {
+        try {
+            return agent().call(agent -> currentWriters(agent, artifact));
+        } catch (AgentException e) {
+            output().warn("the writers can read it too, but cannot be listed: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private static List<String> currentWriters(AgentService agent, Reference artifact)
+            throws IOException, AgentException, InterruptedException {
+        return agent.trees().writers(artifact).stream()
+                .filter(writer -> !writer.removed())
+                .map(ArtifactWriter::name)
+                .toList();
     }
 
     private void confirm(Reference artifact) throws IOException, AgentException, InterruptedException {
@@ -143,10 +172,7 @@ public final class ReadersCommand extends Command {
         List<String> listed =
                 list.readers().stream().map(ReaderList.Reader::name).toList();
         agent.readers().checkReplace(artifact, named);
-        List<String> writers = agent.trees().writers(artifact).stream()
-                .filter(writer -> !writer.removed())
-                .map(ArtifactWriter::name)
-                .toList();
+        List<String> writers = currentWriters(agent, artifact);
         List<String> groups = listed.stream()
                 .filter(reader -> reader.startsWith("@") && named.stream().noneMatch(reader::equalsIgnoreCase))
                 .toList();

@@ -48,7 +48,7 @@
 
 /**
  * @typedef {{bound: string, peers: string[], count: number, bytesPerSecond: number, limitBytesPerSecond: number,
- *   percent: number, seconds: number, why: ?string, lost?: string}} Bound
+ *   percent: number, seconds: number, why: ?string, lost?: string, replacement?: {name: string, content: string}}} Bound
  * @typedef {{chunks: number, held: number, cells: number[]}} Pieces
  * @typedef {{pieces: Pieces, sources: Source[], reusedBytes: number, bounds: Bound[], isTargetTaken: boolean}} Details
  */
@@ -58,7 +58,7 @@
  * @typedef {{owner: string, name: string, number: number, tree: string, body: string, size: number, files: number, time: string,
  *   message: string, attributes: Record<string, string>, completeCopies: ?number}} Version
  * @typedef {{name: string, version: number}} Tag
- * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
+ * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isFile: boolean, isComplete: boolean, name: string,
  *   content: string, size: number, path: string}} Served
  * @typedef {{exclude: string[], links: 'INSIDE_ONLY' | 'KEEP_OUTSIDE' | 'FOLLOW', snapshot: boolean}} PushOptions
  * @typedef {{path: string, artifact: string, tag: string, parts: {version: number, path: string, include: string[], exclude: string[]}[],
@@ -72,7 +72,7 @@
  *   unshared: {delivery: string, waiting: {problem: string, advice: string}[], heldDeletions: number, heldIncomingDeletions: number,
  *     selection: PathSelection, isNarrowing: boolean, mayWrite: boolean, newOwnerKey: ?string}}} Watch
  * @typedef {{include: string[], exclude: string[]}} PathSelection
- * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, paths: string[]}} SyncChange
+ * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, moved: number, paths: string[]}} SyncChange
  * @typedef {{artifact: string, tag: string, notice?: number}} Invitation `notice` is the number of its unread message
  */
 

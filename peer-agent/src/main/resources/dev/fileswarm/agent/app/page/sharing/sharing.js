@@ -3,6 +3,7 @@
 import { count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { Name } from '/kit/name.js';
+import { naturalOrder } from '/kit/order.js';
 import { html, useMemo, useState } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
@@ -26,7 +27,7 @@ import { ShareFolderButton } from '/page/sync/start.js';
 import { WatchProblem } from '/page/sync/state.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
-/** @import { Served, WorkingCopy } from '/page/agent/types.js' */
+/** @import { Served, Watch, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */
 
 /** @type {Record<string, {label: string, tone: string}>} */
@@ -39,7 +40,8 @@ const ORIGINS = {
 export function SharingView({ tab }) {
   const { data, error, reload } = useServed();
   const [dialog, setDialog] = useState(/** @type {?{type: Function, copy?: WorkingCopy}} */ (null));
-  const totals = useMemo(() => data && totalsOf(data), [data]);
+  const { watches } = useAgent();
+  const totals = useMemo(() => data && totalsOf(data, watches), [data, watches.map((watch) => `${watch.artifact} ${watch.sync}`).join()]);
   const showsSubscriptions = tab === 'subscriptions';
   const tabs = [
     { label: 'Shared', href: href(['sharing']), current: !showsSubscriptions },
@@ -65,19 +67,22 @@ export function SharingView({ tab }) {
 }
 
 /**
- * A partial download has the size of its whole version, so it is left out of the sum.
+ * An artifact counts once, however many versions and copies of it are served. The size is left out unless it is known for everything,
+ * which it is not for a synced folder or a part of a version.
  *
  * @param {Served[]} items
+ * @param {Watch[]} watches
  */
-function totalsOf(items) {
-  const complete = items.filter((item) => item.isComplete);
-  const bytes = complete.reduce((sum, item) => sum + item.size, 0);
-  const partial = items.length - complete.length;
-  const parts = [
-    (complete.length > 0 || partial === 0) && `${count(complete.length, 'item')}, ${size(bytes)} in total`,
-    partial > 0 && count(partial, 'partial download'),
-  ];
-  return `This machine serves ${parts.filter(Boolean).join(', and ')}`;
+function totalsOf(items, watches) {
+  const trees = items.filter((item) => item.isTree).sort((a, b) => naturalOrder(a.name, b.name));
+  const newest = new Map(trees.map((item) => [item.name.replace(/:v\d+$/, ''), item]));
+  const served = [...newest.values(), ...items.filter((item) => !item.isTree)];
+  const files = served.filter((item) => item.isFile).length;
+  const folders = served.length - files + new Set(watches.map((watch) => watch.artifact).filter((artifact) => !newest.has(artifact))).size;
+  if (folders + files === 0) return 'This machine shares no folders or files';
+  const counts = [folders > 0 && count(folders, 'folder'), files > 0 && count(files, 'file')].filter(Boolean).join(' and ');
+  const isSizeKnown = served.every((item) => item.isComplete) && watches.every((watch) => !watch.sync && newest.has(watch.artifact));
+  return `This machine shares ${counts}${isSizeKnown ? `, ${size(served.reduce((sum, item) => sum + item.size, 0))} in total` : ''}`;
 }
 
 /** @param {{items: Served[], reload: () => void}} props */

@@ -1,6 +1,6 @@
 // The view of one folder on this machine: its state, its conflicts, its members, and who has changed what lately.
 
-import { ago, moment, number } from '/kit/format.js';
+import { ago, count, moment, number } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, useRoute } from '/kit/router.js';
@@ -70,13 +70,18 @@ export function FolderView() {
 }
 
 /** @param {{change: SyncChange, to: string}} props */
-function Change({ change: { version, by, time, added, changed, removed, paths }, to }) {
-  const total = added + changed + removed;
-  const verb = total === added ? 'added' : total === removed ? 'deleted' : 'changed';
+function Change({ change: { version, by, time, added, changed, removed, moved, paths }, to }) {
+  // The paths come in the order of these verbs.
+  const rest = [...paths];
+  const clauses = Object.entries({ changed, added: added - moved, deleted: removed - moved, moved })
+    .filter(([, total]) => total > 0)
+    .map(([verb, total], index) => {
+      const named = rest.splice(0, total);
+      const more = total > named.length && ` and ${number(total - named.length)} more`;
+      return html`${index > 0 && ', and '}${verb} ${named.length > 0 ? html`<bdi>${named.join(', ')}</bdi>${more}` : count(total, 'file')}`;
+    });
   return html`<li>
-    <span class="wrap">
-      <b>${by.join(', ') || 'A rollback'}</b> ${verb} <bdi>${paths.join(', ')}</bdi>${total > paths.length && ` and ${number(total - paths.length)} more`}
-    </span>
+    <span class="wrap"><b>${by.join(', ') || 'A rollback'}</b> ${clauses}</span>
     <span class="muted when"><time title=${moment(time)}>${ago(time)}</time>, <a href=${to}>v${version}</a></span>
   </li>`;
 }

@@ -59,6 +59,18 @@ class EndingAccessTest {
     }
 
     @Test
+    void the_list_of_readers_shows_the_owner_and_the_writers() {
+        succeed(anna, "readers", "report", "add", "ben", "dora");
+        succeed(anna, "writers", "report", "add", "carl", "dora");
+
+        assertThat(anna.run("readers", "report").out().lines().map(line -> line.replaceAll("\\s+", " ")))
+                .containsOnlyOnce("ben active", "dora writer", "anna owner", "carl writer");
+        assertThat(anna.run("readers", "report", "--json").out())
+                .contains("\"count\":2", "\"writers\":[\"carl\",\"dora\"]")
+                .doesNotContain("\"name\":\"carl\"");
+    }
+
+    @Test
     void a_machine_that_would_still_read_through_a_group_is_removed_only_with_it() {
         homes.tracker().putInGroup("ben", "lab");
         succeed(anna, "readers", "data", "add", "ben", "dora", "@lab");

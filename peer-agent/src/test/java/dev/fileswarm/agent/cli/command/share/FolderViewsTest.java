@@ -81,7 +81,7 @@ class FolderViewsTest {
         await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("for anna/docs: current at v2"));
         assertThat(rows(anna)).containsExactly("anna/docs:v2 anna,ben 0 no");
 
-        assertThat(terminal(anna).run("status").out()).contains("0 files and 1 artifact shared");
+        assertThat(terminal(anna).run("status").out()).contains("1 folder shared");
 
         Files.writeString(annas.resolve(".env"), "A=1");
         await().untilAsserted(() ->
@@ -280,6 +280,30 @@ class FolderViewsTest {
         assertThat(ben.run("status").err()).contains("1 unread message");
         succeed(ben, "inbox");
         assertThat(terminal(ben).run("status").err()).doesNotContain("unread");
+    }
+
+    @Test
+    void status_counts_folders_and_files_and_not_their_versions() throws IOException {
+        Path team = new TestTree().file("minutes", "first").writeFolder(folder.resolve("team"));
+        succeed(anna, "sync", team.toString(), "team", "--with", "ben");
+        assertThat(anna.run("status").out()).contains("2 folders shared");
+
+        Path dump = folder.resolve("dump.sql");
+        for (String text : List.of("one", "two")) {
+            Files.writeString(annas.resolve("plan"), text);
+            succeed(anna, "push", annas.toString(), "docs", "--snapshot");
+            succeed(anna, "push", Files.writeString(dump, text).toString(), "--snapshot");
+        }
+        succeed(
+                anna,
+                "push",
+                Files.writeString(folder.resolve("pushed.txt"), "pushed").toString());
+        succeed(
+                anna,
+                "offer",
+                Files.writeString(folder.resolve("offered.txt"), "offered").toString());
+
+        assertThat(anna.run("status").out()).contains("2 folders and 3 files shared");
     }
 
     @Test
