@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.TagStatus;
+import dev.fileswarm.agent.service.download.FetchRequest.Offered;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -164,7 +165,9 @@ public final class TrackerLookups implements LookupService {
             if (!rows.stream().allMatch(FileRow::agentless)) break;
         }
         for (FileRow row : FileRow.preferServed(rows))
-            found.put(row.content(), new OfferedFile(row.content(), row.name(), false));
+            found.put(
+                    row.content(),
+                    new OfferedFile(row.content(), row.name(), false, Offered.among(rows, row.content(), row.name())));
         return Collections.unmodifiableList(rows);
     }
 
@@ -189,7 +192,8 @@ public final class TrackerLookups implements LookupService {
                         names.contains(row.name()) || (isPrefix && row.content().startsWith(digits)))
                 .toList();
         for (FileRow row : FileRow.preferServed(matches)) {
-            OfferedFile file = new OfferedFile(row.content(), row.name(), true);
+            OfferedFile file =
+                    new OfferedFile(row.content(), row.name(), true, Offered.among(matches, row.content(), row.name()));
             if (names.contains(row.name())) found.put(row.content(), file);
             else found.putIfAbsent(row.content(), file);
         }

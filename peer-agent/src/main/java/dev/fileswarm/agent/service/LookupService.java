@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.TagStatus;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.artifact.Archive;
@@ -32,8 +33,13 @@ public interface LookupService {
      *
      * @param name a file name that the content is offered under; null if only its whole id was given
      * @param cached whether the tracker was unreachable, so that the cached file list was used
+     * @param offer who offers it under that name; null if that is unknown, as for an id
      */
-    record OfferedFile(String content, @Nullable String name, boolean cached) {}
+    record OfferedFile(String content, @Nullable String name, boolean cached, FetchRequest.@Nullable Offered offer) {
+        public OfferedFile(String content, @Nullable String name, boolean cached) {
+            this(content, name, cached, null);
+        }
+    }
 
     /** Whether lookups now go to one of these trackers, which are written as in the settings. */
     boolean asks(List<String> trackers) throws AgentException, IOException;

@@ -159,7 +159,8 @@ record DownloadServices(
                         transfers,
                         settings.room(),
                         new OfferedFileHistory(recorder),
-                        held::requireNoPrivateBase);
+                        held::requireNoPrivateBase,
+                        lostVersions);
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
         JobManager jobs = opened.add(new JobManager(
                 storage.catalogue(), targets, formerFiles, unfinished, line, storage.shares()::seeded, log::say));

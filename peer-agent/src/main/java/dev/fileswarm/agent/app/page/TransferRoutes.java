@@ -105,7 +105,10 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
 
     private DownloadStatus beginFile(WantedFile wanted) throws AgentException, IOException {
         return begin(new FetchRequest.File(
-                wanted.content(), target(wanted.name(), wanted.folder(), wanted.force()), FetchOptions.DEFAULT));
+                wanted.content(),
+                target(wanted.name(), wanted.folder(), wanted.force()),
+                FetchOptions.DEFAULT,
+                FetchRequest.Offered.among(agent.people().table().rows(), wanted.content(), wanted.name())));
     }
 
     private FetchRequest requestFor(WantedTree wanted) throws AgentException, IOException, InterruptedException {

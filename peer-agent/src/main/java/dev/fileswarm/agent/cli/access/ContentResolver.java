@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.LookupService.OfferedFile;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record ContentResolver(Invocation invocation) {
     /** An {@link OfferedFile} with a parsed id. */
-    public record Found(ContentId content, @Nullable String name, boolean isCached) {}
+    public record Found(
+            ContentId content, @Nullable String name, boolean isCached, FetchRequest.@Nullable Offered offer) {}
 
     public Found resolve(String text) throws IOException {
         return resolve(text, null);
@@ -23,7 +25,7 @@ public record ContentResolver(Invocation invocation) {
         OfferedFile file =
                 invocation.member().lookups().run(lookups -> lookups.file(text, Objects.toString(owner, null)));
         if (file.cached()) invocation.output().note("the tracker is unreachable; using the cached file list");
-        return new Found(ContentId.parse(file.content()), file.name(), file.cached());
+        return new Found(ContentId.parse(file.content()), file.name(), file.cached(), file.offer());
     }
 
     /** See {@link LookupService#nameOf}. */

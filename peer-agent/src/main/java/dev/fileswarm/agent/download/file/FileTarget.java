@@ -17,6 +17,8 @@ import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.download.transfer.JobTarget;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.download.tree.LossWatch;
+import dev.fileswarm.agent.download.tree.LostVersions;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -24,6 +26,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.swarm.download.engine.DownloadEnd;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
@@ -38,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -68,6 +72,7 @@ public final class FileTarget implements JobTarget {
     private final DiskRoom room;
     private final FileHistory history;
     private final PrivacyCheck privacy;
+    private final LostVersions lostVersions;
 
     public FileTarget(
             FetchRequest request,
@@ -75,13 +80,15 @@ public final class FileTarget implements JobTarget {
             Transfers transfers,
             DiskRoom room,
             FileHistory history,
-            PrivacyCheck privacy) {
+            PrivacyCheck privacy,
+            LostVersions lostVersions) {
         this.request = request;
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.room = room;
         this.history = history;
         this.privacy = privacy;
+        this.lostVersions = lostVersions;
     }
 
     @Override
@@ -100,6 +107,11 @@ public final class FileTarget implements JobTarget {
     }
 
     @Override
+    public CompletableFuture<Optional<Finding>> findReplacement() {
+        return lostVersions.findReplacement(request);
+    }
+
+    @Override
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         privacy.requireNoPrivateBase(request);
@@ -109,7 +121,9 @@ public final class FileTarget implements JobTarget {
                 transfers.reserve(request, layout.lengthOf(Plans.wanted(request)), layout.sizeBytes(), job, listener)) {
             requireFreeName();
             Optional<JobResult> adopted = adoptInsteadOfReplacing(job, listener);
-            return adopted.isPresent() ? adopted.get() : transfer(job, listener);
+            return adopted.isPresent()
+                    ? adopted.get()
+                    : transfer(job, new LossWatch(lostVersions, request, job, listener));
         } catch (AgentException e) {
             if (!e.is(ErrorCode.FILE_EXISTS)) throw e;
             return adopt(job, listener).orElseThrow(() -> e);

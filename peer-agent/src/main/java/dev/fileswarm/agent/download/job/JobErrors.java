@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download.job;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -50,6 +51,11 @@ final class JobErrors {
         return ErrorCode.CANCELLED.exception(
                 "the download of " + request.fileName() + " was cancelled",
                 Advice.toRepeat("run the same command again to restart it"));
+    }
+
+    static AgentException replaced(FetchRequest.File successor, String cause) {
+        return ErrorCode.FILE_CHANGED.exception(
+                cause, Bound.Replacement.of(successor).advice(successor.target()));
     }
 
     /** The idle timeout of a caller that joined the job of another caller has expired. */

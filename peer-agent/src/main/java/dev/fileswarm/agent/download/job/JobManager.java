@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
@@ -27,8 +28,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -292,9 +296,18 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         boolean isAnyRunning = jobs.stream().anyMatch(job -> job.state() == JobState.RUNNING);
         ProcessorLoad load = isAnyRunning ? processors.measure() : ProcessorLoad.UNKNOWN;
         Line total = new Line(line.limitBytesPerSecond(), line.bytesPerSecond(), line.isOverdrawn());
+        Map<Job, CompletableFuture<Optional<Finding>>> replacements = new HashMap<>();
+        for (Job job : jobs) {
+            if (job.state() == JobState.FAILED)
+                replacements.put(job, targets.apply(job.request()).findReplacement());
+        }
         List<WhyReport> reports = new ArrayList<>();
         for (Job job : jobs) {
-            reports.add(WhyReport.of(status(job), JobReports.findings(job.snapshot(), total, load)));
+            Optional<Finding> replaced =
+                    Optional.ofNullable(replacements.get(job)).flatMap(CompletableFuture::join);
+            reports.add(WhyReport.of(
+                    status(job),
+                    replaced.isPresent() ? List.of(replaced.get()) : JobReports.findings(job.snapshot(), total, load)));
         }
         return reports;
     }

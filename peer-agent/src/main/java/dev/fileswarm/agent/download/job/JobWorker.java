@@ -37,6 +37,18 @@ final class JobWorker implements JobControl {
         }
     }
 
+    /** Ends a download whose file has changed. Unlike a tag, a file's name does not ask for whatever is newest. */
+    private static final class ReplacedException extends RuntimeException {
+        final FetchRequest.File successor;
+        final String why;
+
+        ReplacedException(FetchRequest.File successor, String why) {
+            super(why);
+            this.successor = successor;
+            this.why = why;
+        }
+    }
+
     private final Job job;
     private final Function<FetchRequest, JobTarget> targets;
     private final JobTable table;
@@ -91,6 +103,8 @@ final class JobWorker implements JobControl {
             JobResult result = downloadFollowingTag(listener);
             if (result.isFinished()) formerFiles.delete(job.request(), listener);
             return result;
+        } catch (ReplacedException e) {
+            throw JobErrors.replaced(e.successor, e.why);
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         } catch (CancellationException e) {
@@ -189,6 +203,11 @@ final class JobWorker implements JobControl {
     public void overtakenBy(FetchRequest.Tree successor) {
         if (job.request() instanceof FetchRequest.Tree lost && mayMoveTo(successor))
             throw new OvertakenException(lost, successor);
+    }
+
+    @Override
+    public void replacedBy(FetchRequest.File successor, String cause) {
+        if (job.state() == JobState.RUNNING) throw new ReplacedException(successor, cause);
     }
 
     private boolean mayMoveTo(FetchRequest.Tree successor) {

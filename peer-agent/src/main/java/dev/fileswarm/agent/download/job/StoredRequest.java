@@ -28,7 +28,8 @@ record StoredRequest(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
         List<String> reuse,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel,
+        @JsonInclude(JsonInclude.Include.NON_NULL) FetchRequest.@Nullable Offered offer) {
     StoredRequest {
         if (content == null || fileName == null || folder == null) {
             throw new IllegalArgumentException("content, file name and folder are needed");
@@ -49,7 +50,8 @@ record StoredRequest(
                 request instanceof FetchRequest.Tree version ? version.tree() : null,
                 request.destination().umask(),
                 options.reuse(),
-                request.destination().conflictLabel());
+                request.destination().conflictLabel(),
+                request instanceof FetchRequest.File file ? file.offer() : null);
     }
 
     FetchRequest toRequest() {
@@ -58,7 +60,7 @@ record StoredRequest(
                 FetchOptions.of(from, patienceSeconds, transport).withReuse(reuse == null ? List.of() : reuse);
         if (tree != null) return new FetchRequest.Tree(content, tree, target, options);
         return chunks == null
-                ? new FetchRequest.File(content, target, options)
+                ? new FetchRequest.File(content, target, options, offer)
                 : new FetchRequest.Chunks(content, chunks, target, options);
     }
 }

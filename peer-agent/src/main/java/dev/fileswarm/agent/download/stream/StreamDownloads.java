@@ -67,13 +67,13 @@ public final class StreamDownloads {
             throws AgentException, IOException, InterruptedException {
         running.incrementAndGet();
         try {
-            if (request instanceof FetchRequest.Tree tree)
-                return streamTree(tree, out, new LossWatch(lostVersions, tree, JobControl.NONE, listener));
+            AgentListener watch = new LossWatch(lostVersions, request, JobControl.NONE, listener);
+            if (request instanceof FetchRequest.Tree tree) return streamTree(tree, out, watch);
             ChunkLayout layout = Plans.content(request.content()).layout();
             List<ByteSpan> spans = Plans.wanted(request).stream()
                     .map(chunk -> ByteSpan.of(layout, chunk))
                     .toList();
-            return new StreamWriter(request, spans, null, out).run(readers, listener);
+            return new StreamWriter(request, spans, null, out).run(readers, watch);
         } finally {
             running.decrementAndGet();
         }

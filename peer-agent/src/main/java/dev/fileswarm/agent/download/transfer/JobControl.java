@@ -32,11 +32,14 @@ public interface JobControl {
     /** Says why the job waits for another download of its content; null when it no longer does. */
     default void queued(@Nullable String reason) {}
 
-    /** Says what the publisher did to the version that the job waits for; null if nothing is known. */
+    /** Says what the publisher did to the version or file that the job waits for; null if nothing is known. */
     default void lost(@Nullable String cause) {}
 
     /** The job's version is lost, and its tag means another one now. A job that follows the tag throws, which ends this download. */
     default void overtakenBy(FetchRequest.Tree successor) {}
+
+    /** The job's file is lost, and its owner offers another one under its name. A running job throws, and then fails with this cause. */
+    default void replacedBy(FetchRequest.File successor, String cause) {}
 
     /** Puts an engine under the control of the job. */
     default void engineStarted(RunningDownload engine) {}

@@ -3,7 +3,10 @@ package dev.fileswarm.agent.download.transfer;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /** What a download job produces. The job manager knows a target only through this interface. Creating one touches no disk. */
@@ -21,6 +24,11 @@ public interface JobTarget {
      * @param verification hears the progress if the data has to be verified, and may cancel that
      */
     void servePartialData(AgentListener verification);
+
+    /** Asks whether a failed download's content has given way to another, so that a retry is of no use. Never fails. */
+    default CompletableFuture<Optional<Finding>> findReplacement() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
     /**
      * Runs the engine until everything that was requested has arrived, and gives a complete target its final name.

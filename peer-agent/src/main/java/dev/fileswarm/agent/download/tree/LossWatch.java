@@ -8,13 +8,14 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on the events of a version's download. While that waits, it consults {@link LostVersions} and puts the cause into the progress
+ * Passes on the events of the download of a version or file. While that waits, it consults {@link LostVersions} and puts the cause into the progress
  * events, which must all come from one thread.
  */
 @NullMarked
@@ -25,7 +26,7 @@ public final class LossWatch implements AgentListener {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final LostVersions versions;
-    private final FetchRequest.Tree request;
+    private final FetchRequest request;
     private final JobControl job;
     private final AgentListener listener;
 
@@ -36,7 +37,7 @@ public final class LossWatch implements AgentListener {
     private long activeNanos = System.nanoTime();
     private long dueNanos = activeNanos + FIRST_PAUSE.toNanos();
 
-    public LossWatch(LostVersions versions, FetchRequest.Tree request, JobControl job, AgentListener listener) {
+    public LossWatch(LostVersions versions, FetchRequest request, JobControl job, AgentListener listener) {
         this.versions = versions;
         this.request = request;
         this.job = job;
@@ -79,8 +80,11 @@ public final class LossWatch implements AgentListener {
             inquiry = null;
             dueNanos =
                     nowNanos + Math.clamp((nowNanos - activeNanos) / 4, FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
-            FetchRequest.Tree successor = verdict.successor();
-            if (successor != null) job.overtakenBy(successor);
+            switch (verdict.successor()) {
+                case FetchRequest.Tree version -> job.overtakenBy(version);
+                case FetchRequest.File file -> job.replacedBy(file, Objects.requireNonNull(verdict.cause()));
+                case null, default -> {}
+            }
             String remedy = verdict.remedy();
             if (remedy != null && toldRemedies.add(remedy)) listener.on(new AgentEvent.Note(remedy));
         }

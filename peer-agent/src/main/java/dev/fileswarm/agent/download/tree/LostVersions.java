@@ -5,35 +5,44 @@ import dev.fileswarm.agent.artifact.VersionLookup;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.offer.Content;
+import dev.fileswarm.agent.tracker.offer.Offer;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the tracker whether a version has lost its last complete copy, and what its tag means now. Thread-safe. */
+/** Asks the tracker whether a version or an offered file has lost its last complete copy, and what its tag or name means now. Thread-safe. */
 @NullMarked
 public final class LostVersions implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LostVersions.class);
 
     private static final int MAX_LISTED = 20;
+    private static final long REPLACEMENT_LIMIT_SECONDS = 2;
 
     private final TrackerClient tracker;
     private final VersionLookup lookup;
@@ -42,13 +51,13 @@ public final class LostVersions implements AutoCloseable {
     /**
      * What is known about a download that waits.
      *
-     * @param cause what the publisher did to the version, for people; null if it may only be offline
+     * @param cause what the publisher did to the version or file, for people; null if it may only be offline
      * @param successor the request that the same command would make now; null if the download should keep waiting
      * @param remedy who can bring the version back, and how; null if that is unknown
      */
     record Verdict(
             @Nullable String cause,
-            FetchRequest.@Nullable Tree successor,
+            @Nullable FetchRequest successor,
             @Nullable String remedy) {
         static final Verdict NONE = new Verdict(null, null, null);
     }
@@ -59,12 +68,25 @@ public final class LostVersions implements AutoCloseable {
     }
 
     /** Asks on another thread, so that an unreachable tracker does not hold the download up. */
-    CompletableFuture<Verdict> inquire(FetchRequest.Tree request) {
+    CompletableFuture<Verdict> inquire(FetchRequest request) {
         try {
             return CompletableFuture.supplyAsync(() -> examine(request), threads);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(Verdict.NONE); // the agent is stopping
         }
+    }
+
+    /** Finds the offer that has replaced a request's file. Empty also if the tracker does not answer in time. */
+    public CompletableFuture<Optional<Finding>> findReplacement(FetchRequest request) {
+        return inquire(request)
+                .exceptionally(_ -> Verdict.NONE)
+                .completeOnTimeout(Verdict.NONE, REPLACEMENT_LIMIT_SECONDS, TimeUnit.SECONDS)
+                .thenApply(verdict -> {
+                    if (!(verdict.successor() instanceof FetchRequest.File file)) return Optional.empty();
+                    Bound.Replacement offer = Bound.Replacement.of(file);
+                    return Optional.of(new Finding.Replaced(
+                            Objects.requireNonNull(verdict.cause()), offer.name(), offer.content()));
+                });
     }
 
     /** Ends the inquiries and waits for them, because a lookup writes to the home. */
@@ -74,7 +96,51 @@ public final class LostVersions implements AutoCloseable {
         threads.close();
     }
 
-    private Verdict examine(FetchRequest.Tree request) {
+    private Verdict examine(FetchRequest request) {
+        return switch (request) {
+            case FetchRequest.Tree tree -> examineVersion(tree);
+            case FetchRequest.File file -> examineFile(file);
+            case FetchRequest.Chunks _ -> Verdict.NONE;
+        };
+    }
+
+    /** An offer outlasts its owner's presence, so a file that has none was changed or withdrawn. */
+    private Verdict examineFile(FetchRequest.File request) {
+        FetchRequest.Offered chosen = request.offer();
+        try {
+            if (chosen == null || isAvailable(request.contentId())) return Verdict.NONE;
+            for (String owner : chosen.owners()) {
+                Optional<Offer> newest = tracker
+                        .offers(OfferFilter.named(chosen.name(), new PeerName(owner)), null, MAX_LISTED)
+                        .items()
+                        .stream()
+                        .max(Comparator.comparing(Offer::offeredAt));
+                if (newest.isEmpty()) continue;
+                String content = newest.get().content().toString();
+                if (content.equals(request.content())) return Verdict.NONE; // it has just come back
+                return new Verdict(
+                        chosen.name() + " has changed, and " + owner + " offers the new one",
+                        new FetchRequest.File(content, request.destination(), request.options(), chosen),
+                        null);
+            }
+            return new Verdict(chosen.owners().getFirst() + " has changed or withdrawn " + chosen.name(), null, null);
+        } catch (TrackerException e) {
+            log.debug("cannot count the copies of {}: {}", request.fileName(), e.getMessage());
+            return Verdict.NONE;
+        }
+    }
+
+    private boolean isAvailable(ContentId content) throws TrackerException {
+        try {
+            Content known = tracker.content(content);
+            return known.offers() > 0 || known.completeHolders() > 0;
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.CONTENT_NOT_FOUND)) return false;
+            throw e;
+        }
+    }
+
+    private Verdict examineVersion(FetchRequest.Tree request) {
         try {
             return examineCopies(request);
         } catch (TrackerException e) {

@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.service.download;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.StepProgress;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -20,6 +23,7 @@ import java.util.List;
  * @param seconds of silence, or of a round trip
  * @param why what lies behind it, for people; for {@code site-line}, the name of the site
  * @param lost what the publisher did to the version, if that is why a source is missing
+ * @param replacement the new offer, if the download failed because its file has changed
  */
 public record Bound(
         String bound,
@@ -31,7 +35,22 @@ public record Bound(
         Double percent,
         Double seconds,
         String why,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String lost) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String lost,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Replacement replacement) {
+    /** The file that is offered in the place of a changed one. */
+    public record Replacement(String name, String content) {
+        public static Replacement of(FetchRequest.File successor) {
+            FetchRequest.Offered offer = successor.offer();
+            return new Replacement(offer == null ? successor.fileName() : offer.name(), successor.content());
+        }
+
+        /** A download to the same target reuses what has arrived of the former file. */
+        public Advice advice(Path target) {
+            return Advice.of("to download the new one: ")
+                    .command("get " + ShellWord.of(name) + " -o " + ShellWord.of(target));
+        }
+    }
+
     public static final String FINISHED = "finished";
     public static final String PARTIAL = "partial";
     public static final String PAUSED = "paused";
@@ -64,7 +83,7 @@ public record Bound(
             Double percent,
             Double seconds,
             String why) {
-        this(bound, peers, chunks, count, bytesPerSecond, limitBytesPerSecond, percent, seconds, why, null);
+        this(bound, peers, chunks, count, bytesPerSecond, limitBytesPerSecond, percent, seconds, why, null, null);
     }
 
     static Bound of(Finding finding) {
@@ -77,6 +96,19 @@ public record Bound(
             case Finding.Naming _ -> plain(NAMING);
             case Finding.NoManifest _ -> plain(NO_MANIFEST);
             case Finding.Failed(String why) -> because(FAILED, why);
+            case Finding.Replaced(String why, String name, String content) ->
+                new Bound(
+                        FAILED,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        why,
+                        null,
+                        new Replacement(name, content));
             case Finding.TrackerAway(String why) -> because(TRACKER_AWAY, why);
             case Finding.NoSource(String why) -> because(NO_SOURCE, why);
             case Finding.Reaching(String what) -> because(REACHING, what);
@@ -118,7 +150,17 @@ public record Bound(
 
     private Bound lostBecause(String cause) {
         return new Bound(
-                bound, peers, chunks, count, bytesPerSecond, limitBytesPerSecond, percent, seconds, why, cause);
+                bound,
+                peers,
+                chunks,
+                count,
+                bytesPerSecond,
+                limitBytesPerSecond,
+                percent,
+                seconds,
+                why,
+                cause,
+                replacement);
     }
 
     private static Bound plain(String bound) {

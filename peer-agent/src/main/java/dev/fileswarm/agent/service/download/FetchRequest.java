@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service.download;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.fileswarm.agent.base.model.ScopedContent;
@@ -8,6 +9,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
@@ -26,8 +28,39 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = FetchRequest.Tree.class, name = "tree")
 })
 public sealed interface FetchRequest {
-    /** A whole file. */
-    record File(String content, FetchTarget destination, FetchOptions options) implements FetchRequest {}
+    /**
+     * A whole file.
+     *
+     * @param offer null if the file was chosen by its id
+     */
+    record File(
+            String content,
+            FetchTarget destination,
+            FetchOptions options,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Offered offer)
+            implements FetchRequest {
+        public File(String content, FetchTarget destination, FetchOptions options) {
+            this(content, destination, options, null);
+        }
+    }
+
+    /** The name under which these machines offered a file when it was chosen. Another content of theirs under that name replaces it. */
+    record Offered(String name, List<String> owners) {
+        public Offered {
+            owners = List.copyOf(owners);
+        }
+
+        /** Returns null if no row has that content and name. */
+        public static @Nullable Offered among(List<FileRow> rows, String content, String name) {
+            List<String> owners = rows.stream()
+                    .filter(row -> row.content().equals(content) && row.name().equals(name))
+                    .map(FileRow::owner)
+                    .toList();
+            return owners.isEmpty() ? null : new Offered(name, owners);
+        }
+    }
 
     /** Some chunks of a file. They stay in its partial file, and the file gets its name when it has all of them. */
     record Chunks(String content, List<Integer> chunks, FetchTarget destination, FetchOptions options)
@@ -87,7 +120,7 @@ public sealed interface FetchRequest {
 
     default FetchRequest with(FetchTarget destination, FetchOptions options) {
         return switch (this) {
-            case File file -> new File(file.content(), destination, options);
+            case File file -> new File(file.content(), destination, options, file.offer());
             case Chunks part -> new Chunks(part.content(), part.chunks(), destination, options);
             case Tree tree -> new Tree(tree.content(), tree.tree(), destination, options);
         };

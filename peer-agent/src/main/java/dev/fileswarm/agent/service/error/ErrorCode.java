@@ -104,7 +104,7 @@ public enum ErrorCode {
     FOLDER_NOT_WATCHED(Kind.FAILED, "A shared folder cannot be watched for changes"),
     FOLDER_UNREADABLE(Kind.FAILED, "In a `refused` line of `offer`: a folder cannot be read"),
     FILE_UNREADABLE(Kind.FAILED, "A file cannot be read"),
-    FILE_CHANGED(Kind.FAILED, "A file changed while it was read, or since it was pushed"),
+    FILE_CHANGED(Kind.FAILED, "A file changed while it was read or downloaded, or since it was pushed"),
     FILE_CHANGING(Kind.FAILED, "A file changed while the command hashed it"),
     FILE_REFUSED(Kind.FAILED, "This file, or this kind of file, cannot be shared"),
     NOT_A_PLAIN_FILE(Kind.FAILED, "The path is not a regular file"),

@@ -19,6 +19,9 @@ public sealed interface Finding {
     /** It ended before its end. */
     record Failed(String why) implements Finding {}
 
+    /** It failed because the file has changed, and this content is offered under its name now. */
+    record Replaced(String why, String name, String content) implements Finding {}
+
     /** No agent runs that would go on with it. */
     record NoAgent() implements Finding {}
 

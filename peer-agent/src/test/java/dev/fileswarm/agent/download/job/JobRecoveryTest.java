@@ -36,8 +36,8 @@ class JobRecoveryTest {
                 UnfinishedFiles unfinished = new UnfinishedFiles(heard.library, files)) {
             catalogue.download(new DownloadEntry(HUGE, folder, "huge", DownloadEntry.State.PAUSED));
             JobTable table = new JobTable(new JobStore(catalogue));
-            JobRecovery recovery =
-                    new JobRecovery(table, request -> new FileTarget(request, unfinished, null, null, null, null));
+            JobRecovery recovery = new JobRecovery(
+                    table, request -> new FileTarget(request, unfinished, null, null, null, null, null));
             table.restore();
             try {
                 recovery.servePartialData(); // returns at once

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.WhyReport;
 import dev.fileswarm.protocol.content.ContentId;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -24,7 +25,10 @@ final class Bottlenecks {
 
     private static Advice explain(Bound bound, WhyReport report) {
         if (bound.lost() != null)
-            return Advice.of(bound.lost() + "; ask its publisher to push again, or get another version");
+            return Advice.of(bound.lost() + "; ask its publisher to push or offer it again, or get another version");
+        if (bound.replacement() != null)
+            return Advice.of(bound.why() + "; ")
+                    .and(bound.replacement().advice(Path.of(report.folder(), report.name())));
         Advice resume =
                 Advice.ofCommand("resume " + ContentId.parse(report.content()).shortForm());
         return switch (bound.bound()) {

@@ -119,9 +119,9 @@ final class GetOptions {
     }
 
     /** Returns the request for an offered file. */
-    FetchRequest request(ContentId content, Path path) {
+    FetchRequest request(ContentId content, FetchRequest.@Nullable Offered offer, Path path) {
         FetchTarget target = target(path);
-        if (chunks == null) return new FetchRequest.File(content.toString(), target, fetchOptions());
+        if (chunks == null) return new FetchRequest.File(content.toString(), target, fetchOptions(), offer);
         List<Integer> numbers = ChunkNumbers.parse(List.of(chunks), content).stream()
                 .map(ChunkIndex::value)
                 .toList();

@@ -30,7 +30,6 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,7 @@ final class Operands {
         }
         switch (meaning) {
             case ArtifactLookup.Meaning.File(ContentResolver.Found found) ->
-                addFile(text, found.content(), nameFor(text, found), isByName(text, found));
+                addFile(text, found.content(), found.offer(), nameFor(text, found), isByName(text, found));
             case ArtifactLookup.Meaning.Artifact(Reference reference) ->
                 addArtifact(text, PathReference.ofRoot(reference));
         }
@@ -138,6 +137,7 @@ final class Operands {
                         : requireSafe(TreePaths.name(kept.path()));
                 return options.request(
                         ContentId.parse(Objects.requireNonNull(kept.content())),
+                        /* offer= */ null,
                         destination.locate(name, destination.name() != null));
             });
             return;
@@ -196,14 +196,14 @@ final class Operands {
                     .offers(filter, Integer.MAX_VALUE)
                     .rows();
         }
-        Map<String, Set<ContentId>> matches = new TreeMap<>();
+        Map<String, List<FileRow>> matches = new TreeMap<>();
         Set<String> agentlessOwners = new TreeSet<>();
         Pacer pacer = new Pacer();
         for (FileRow offer : onlineOffers) {
             pacer.advance(pattern.stepsFor(offer.name()));
             if (!pattern.matches(offer.name())) continue;
             if (offer.agentless()) agentlessOwners.add(offer.owner());
-            else matches.computeIfAbsent(offer.name(), _ -> new HashSet<>()).add(offer.contentId());
+            else matches.computeIfAbsent(offer.name(), _ -> new ArrayList<>()).add(offer);
         }
         if (!agentlessOwners.isEmpty())
             invocation
@@ -215,24 +215,27 @@ final class Operands {
                     "no offered file matches \"" + text + "\"",
                     Advice.ofCommand("list").and(" shows the offered files"));
         }
-        for (Map.Entry<String, Set<ContentId>> match : matches.entrySet()) {
+        for (Map.Entry<String, List<FileRow>> match : matches.entrySet()) {
             attempt(() -> addMatch(match.getKey(), match.getValue()));
         }
     }
 
-    private void addMatch(String name, Set<ContentId> contents) throws IOException, AgentException {
+    private void addMatch(String name, List<FileRow> offers) throws IOException, AgentException {
         // For several contents, the resolver fails with the list of candidates.
-        ContentId content = contents.size() == 1
-                ? contents.iterator().next()
+        ContentId content = offers.stream().map(FileRow::content).distinct().count() == 1
+                ? offers.getFirst().contentId()
                 : files.resolve(name, onlyPeer).content();
         addFile(
                 name,
                 content,
+                FetchRequest.Offered.among(offers, content.toString(), name),
                 destination.name() != null ? destination.name() : requireSafe(name),
                 /* isTyped= */ false);
     }
 
-    private void addFile(String text, ContentId content, String name, boolean isTyped) throws AgentException {
+    private void addFile(
+            String text, ContentId content, FetchRequest.@Nullable Offered offer, String name, boolean isTyped)
+            throws AgentException {
         if (!options.patterns.filter().selectsAll()) {
             throw CommandFailure.usage(
                     "--include and --exclude apply to artifacts, but " + text + " is an offered file",
@@ -251,7 +254,7 @@ final class Operands {
                     "leave it out, or name the artifact as OWNER/NAME");
         }
         FetchRequest request =
-                options.request(content, destination.locate(name, isTyped || destination.name() != null));
+                options.request(content, offer, destination.locate(name, isTyped || destination.name() != null));
         wanted.add(_ -> request);
     }
 

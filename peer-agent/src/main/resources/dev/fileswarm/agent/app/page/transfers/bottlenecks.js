@@ -7,13 +7,13 @@ import { href } from '/kit/router.js';
 import { Notice } from '/kit/status.js';
 import { post, sentence } from '/page/agent/api.js';
 import { pathOf, useAgent } from '/page/agent/state.js';
-import { askToReplace } from '/page/browse/start.js';
+import { askToReplace, startDownloads } from '/page/browse/start.js';
 import { control } from '/page/transfers/controls.js';
 import { ActionButton } from '/page/widgets.js';
 
 /**
  * @import { Bound, Details, Download } from '/page/agent/types.js'
- * @typedef {{tone: string, title: string, text: string, remedy?: 'resume' | 'retry' | 'unlimit' | 'people'}} Explanation
+ * @typedef {{tone: string, title: string, text: string, remedy?: 'resume' | 'retry' | 'renew' | 'unlimit' | 'people'}} Explanation
  */
 
 /** @type {Record<string, (bound: Bound) => Explanation>} */
@@ -42,6 +42,12 @@ const EXPLANATIONS = {
     title: 'This version is no longer available',
     text: `${lost}. Ask its publisher to push again, or download another version.`,
   }),
+  withdrawn: ({ lost }) => ({
+    tone: 'warning',
+    title: 'This file is no longer offered',
+    text: `${lost}. Ask its owner to offer it again.`,
+  }),
+  replaced: ({ why }) => ({ tone: 'warning', title: 'The file has changed', text: `${why}.`, remedy: 'renew' }),
   'no-holder': (bound) => ({
     tone: 'warning',
     title: `No connected machine has ${count(bound.count, 'missing chunk')}`,
@@ -96,9 +102,19 @@ const EXPLANATIONS = {
   }),
 };
 
+/**
+ * @param {Bound} bound
+ * @param {Download} download
+ */
+function kindOf({ bound, lost, replacement }, { reference }) {
+  if (lost) return reference ? 'lost' : 'withdrawn';
+  return replacement ? 'replaced' : bound;
+}
+
 /** @param {{download: Download, details: Details}} props */
 export function Bottlenecks({ download, details }) {
-  const { refresh } = useAgent();
+  const agent = useAgent();
+  const { refresh } = agent;
   const path = pathOf(download);
   const hasFailed = download.state === 'failed';
   const canKeepBoth = usePoll(async (signal) => hasFailed && post('downloads/can-keep-both', path, { signal }), Infinity, [path, hasFailed, download.problem]).data;
@@ -113,7 +129,12 @@ export function Bottlenecks({ download, details }) {
     const answer = await askToReplace(`${name} already exists in ${folder} with other contents.`);
     if (answer === 'action') await post('downloads', { content, name, folder, force: true });
   }
+  async function renew() {
+    const content = details.bounds.find((bound) => bound.replacement)?.replacement?.content;
+    if (content) await startDownloads({ ...agent, downloadFolder: download.folder }, [{ name: download.name, content }]);
+  }
   const remedies = {
+    renew: button('Download the new one', renew),
     resume: button('Resume', () => control('resume', [download])),
     retry: html`
       ${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace the file', replace)}
@@ -126,7 +147,7 @@ export function Bottlenecks({ download, details }) {
   return details.bounds
     .filter((bound) => bound.bound in EXPLANATIONS)
     .map((bound) => {
-      const { tone, title, text, remedy } = EXPLANATIONS[bound.lost ? 'lost' : bound.bound](bound);
+      const { tone, title, text, remedy } = EXPLANATIONS[kindOf(bound, download)](bound);
       const actions = remedy && html`<div class="row">${remedies[remedy]}</div>`;
       return html`<${Notice} key=${bound.bound} tone=${tone} title=${title} actions=${actions}><span class="wrap">${text}</span><//>`;
     });

@@ -126,6 +126,58 @@ class LostVersionsTest {
     }
 
     @Test
+    void a_get_says_that_an_offered_file_has_changed_and_names_the_command_for_the_new_one() throws Exception {
+        Path file = offerAndEdit();
+        String name = file.getFileName().toString();
+        var waiting = get(name, target.toString());
+        await().untilAsserted(
+                        () -> assertThat(ben.run("downloads").out()).contains("anna has changed or withdrawn " + name));
+
+        succeed(anna, "offer", file.toString());
+
+        String command = "get " + name + " -o " + target;
+        assertThat(waiting.get().status()).isEqualTo(1);
+        assertThat(waiting.get().err()).contains(name + " has changed, and anna offers the new one", command);
+        succeed(ben, command.split(" "));
+        assertThat(target).hasSameBinaryContentAs(file);
+        assertThat(target.getParent()).isDirectoryNotContaining("glob:**.part*");
+    }
+
+    @Test
+    void a_download_knows_its_offer_after_a_restart_and_takes_no_namesake_for_the_new_file() throws Exception {
+        Path file = offerAndEdit();
+        String name = file.getFileName().toString();
+        succeed(ben, "get", name, "-o", target.toString(), "--background");
+        succeed(
+                ben,
+                "offer",
+                Files.writeString(target.resolveSibling(name), "a namesake").toString());
+        homes.stop(ben);
+        homes.start(ben, "ben");
+
+        await().untilAsserted(() ->
+                assertThat(ben.run("why", target.toString()).out()).contains("anna has changed or withdrawn " + name));
+        succeed(anna, "offer", file.toString());
+        await().untilAsserted(() ->
+                assertThat(ben.run("why", target.toString()).out()).contains("anna offers the new one"));
+        await().until(() -> ben.run("why", target.toString(), "--json").out().contains("\"state\":\"failed\""));
+        homes.stop(ben);
+        homes.start(ben, "ben");
+        assertThat(ben.run("why", target.toString()).out())
+                .contains("get " + name + " -o " + target)
+                .doesNotContain("resume");
+        assertThat(ben.run("why", target.toString(), "--json").out())
+                .contains("\"bound\":\"failed\"", "\"replacement\":{\"name\":\"" + name);
+    }
+
+    /** Anna's agent notices the edit when the file is asked for. */
+    private Path offerAndEdit() throws IOException {
+        Path file = Files.write(source.resolveSibling("film" + count), TestTree.randomBytes(-count, 1 << 20));
+        succeed(anna, "offer", file.toString());
+        return Files.write(file, TestTree.randomBytes(100 + count, 2 << 20));
+    }
+
+    @Test
     void doctor_notes_each_tag_without_a_copy_and_keeps_its_status() {
         succeed(anna, "tag", artifact + ":v1", "stable");
         assertThat(anna.run("doctor").out()).doesNotContain(artifact);
