@@ -118,7 +118,7 @@ class PrivateArtifactsTest {
         BiFunction<RestPeer, String, String> ask =
                 (caller, artifact) -> answer(caller, method, fill(template, artifact), body);
         switch (exposure) {
-            case READS_ONE, CHANGES_ONE -> {
+            case READS_ONE, CHANGES_ONE, REPORTS_ON_ONE -> {
                 for (RestPeer outsider : restOutsiders()) {
                     assertThat(ask.apply(outsider, SECRET))
                             .as(outsider.name())
@@ -127,6 +127,8 @@ class PrivateArtifactsTest {
                 String toReader = ask.apply(cluster.rest("reader"), SECRET);
                 if (exposure == RouteExposure.CHANGES_ONE) {
                     assertThat(toReader).startsWith("403");
+                } else if (exposure == RouteExposure.REPORTS_ON_ONE) {
+                    assertThat(toReader).startsWith("204");
                 } else {
                     assertThat(toReader).startsWith("200").isNotEqualTo(ask.apply(cluster.rest("reader"), MISSING));
                     assertThat(ask.apply(client, SECRET)).startsWith("200");

@@ -7,11 +7,14 @@ import java.util.stream.Stream;
 enum RouteExposure {
     /** Its path names an artifact. A reader gets an answer of its own, and any other caller that for a missing artifact. */
     READS_ONE(
-            "getArtifact getArtifactSequence listVersions listChanges getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives listFolder"),
+            "getArtifact getArtifactSequence listVersions listChanges getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives listFolder listSyncMembers"),
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
             "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive disableWriter enableWriter putListing"),
+
+    /** Its path names an artifact. It changes a reader's own report, and any other caller gets the answer for a missing artifact. */
+    REPORTS_ON_ONE("reportSync leaveSync"),
 
     /** Names the artifact to readers only. */
     LISTS("listArtifacts listRollouts listSubscriptions listAssignments searchPaths"),
