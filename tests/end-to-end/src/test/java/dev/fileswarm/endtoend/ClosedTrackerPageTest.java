@@ -21,7 +21,8 @@ class ClosedTrackerPageTest {
         try (Running tracker = Fileswarm.inProcess(folder.resolve("tracker"))
                         .start("tracker", "--bind", "0.0.0.0", "--port", "0", "--management-port", "0");
                 Browser browser = Browser.start(folder.resolve("browser"))) {
-            String address = "https://127.0.0.1:" + tracker.await("https://[^:/]+:(\\d+)\\S*#").group(1);
+            String address = "https://127.0.0.1:"
+                    + tracker.await("https://[^:/]+:(\\d+)\\S*#").group(1);
             tracker.await("listening on https");
             browser.acceptUnknownCertificates();
             browser.open(address + "/#/invitations");

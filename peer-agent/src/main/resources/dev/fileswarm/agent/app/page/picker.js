@@ -1,5 +1,6 @@
 // A dialog for choosing a folder, or files and folders, on the agent's machine.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog } from '/kit/dialog.js';
 import { joinPath, placeOf } from '/kit/folder.js';
 import { size } from '/kit/format.js';
@@ -10,7 +11,6 @@ import { html, useLayoutEffect, useMemo, useRef, useState } from '/kit/preact.js
 import { Empty, Loading, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
-import { ActionButton } from '/page/widgets.js';
 
 /**
  * @typedef {{name: string, isFolder: boolean, size: number}} Entry

@@ -3,8 +3,6 @@
 import { html } from '/kit/preact.js';
 import { Loading, Notice } from '/kit/status.js';
 
-export { ActionButton } from '/kit/action.js';
-
 /**
  * Stands in for data that has not arrived.
  *

@@ -1,5 +1,6 @@
 // The view of one artifact: a version's files, what changed in it, all versions, and the deleted files.
 
+import { ActionButton } from '/kit/action.js';
 import { ago, count, moment, number, size } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo, useState } from '/kit/preact.js';
@@ -23,7 +24,7 @@ import { isRoot } from '/page/sharing/publish.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
 import { JoinDialog, syncOf } from '/page/sync/start.js';
 import { folderLink } from '/page/sync/state.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Tag, Version } from '/page/agent/types.js' */
 

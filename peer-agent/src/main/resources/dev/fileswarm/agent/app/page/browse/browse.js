@@ -1,5 +1,6 @@
 // The Browse view: every artifact, every file that a peer online offers, and a search inside pushed folders.
 
+import { ActionButton } from '/kit/action.js';
 import { ago, count, size } from '/kit/format.js';
 import { isSearch, matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
@@ -20,7 +21,7 @@ import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
 import { ShareFolderButton } from '/page/sync/start.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @import { OfferedFile, Version } from '/page/agent/types.js'

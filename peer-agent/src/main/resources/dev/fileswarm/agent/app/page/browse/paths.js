@@ -1,5 +1,6 @@
 // Searches inside pushed folders, and downloads a match or its folder.
 
+import { ActionButton } from '/kit/action.js';
 import { placeOf } from '/kit/folder.js';
 import { FoundPaths, referenceOf } from '/kit/found-paths.js';
 import { usePoll } from '/kit/poll.js';
@@ -9,7 +10,7 @@ import { Notice } from '/kit/status.js';
 import { Refusal, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { downloadPath } from '/page/browse/start.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Found, FoundPath } from '/kit/found-paths.js' */
 /** @import { Polled } from '/kit/poll.js' */

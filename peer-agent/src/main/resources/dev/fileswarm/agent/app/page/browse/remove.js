@@ -1,5 +1,6 @@
 // The button with which an owner removes an artifact, or one of its versions.
 
+import { ActionButton } from '/kit/action.js';
 import { chooseAction } from '/kit/dialog.js';
 import { count } from '/kit/format.js';
 import { html } from '/kit/preact.js';
@@ -7,7 +8,6 @@ import { href, navigate } from '/kit/router.js';
 import { toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 import { tagsOf } from '/page/browse/versions.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Tag, Version } from '/page/agent/types.js' */
 

@@ -142,7 +142,7 @@ async function chooseWorkingCopy({ name, reference }, folder) {
  * @param {string} problem names the files at stake
  * @param {{canKeepBoth?: boolean}} [options] Keep both is then the alternative
  */
-export function askToReplace(problem, { canKeepBoth = false } = {}) {
+function askToReplace(problem, { canKeepBoth = false } = {}) {
   const text = `${problem} Replace overwrites the files that differ, and deletes those that this version drops.`;
   return chooseAction({
     title: 'Replace existing files?',

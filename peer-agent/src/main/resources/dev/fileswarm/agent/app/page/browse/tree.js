@@ -1,5 +1,6 @@
 // One folder of a version's tree, from which files and folders can be selected and downloaded.
 
+import { ActionButton } from '/kit/action.js';
 import { FolderPath, FolderTable, joinPath } from '/kit/folder.js';
 import { size } from '/kit/format.js';
 import { html, useMemo, useState } from '/kit/preact.js';
@@ -8,7 +9,7 @@ import { useAgent } from '/page/agent/state.js';
 import { useIndexQuery } from '/page/browse/index-query.js';
 import { downloadPath, startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Child } from '/kit/folder.js' */
 

@@ -1,11 +1,12 @@
 // The dialog in which an owner chooses who else may push to an artifact.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog, confirmAction } from '/kit/dialog.js';
 import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { post } from '/page/agent/api.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 const INTERVAL_MILLIS = 10_000;
 

@@ -1,5 +1,6 @@
 // The view of one file: its history, and the preview and the changes of one state.
 
+import { ActionButton } from '/kit/action.js';
 import { placeOf } from '/kit/folder.js';
 import { printable } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
@@ -16,7 +17,7 @@ import { Preview, TextChanges } from '/page/history/preview.js';
 import { RestoreDialog } from '/page/history/restore.js';
 import { Revisions, idOf, keyOf, titleOf } from '/page/history/revisions.js';
 import { LinkButton } from '/page/links/create.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { ArtifactFile, Held, Revision, WorkingCopy } from '/page/agent/types.js' */
 

@@ -1,5 +1,6 @@
 // The links that this machine has given to guests.
 
+import { ActionButton } from '/kit/action.js';
 import { confirmAction } from '/kit/dialog.js';
 import { count, moment } from '/kit/format.js';
 import { Name } from '/kit/name.js';
@@ -11,7 +12,6 @@ import { Table } from '/kit/table.js';
 import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { LinkDialog } from '/page/links/create.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Link } from '/page/links/create.js' */
 

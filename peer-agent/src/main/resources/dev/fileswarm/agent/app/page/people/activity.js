@@ -1,12 +1,13 @@
 // The agent's unread notices other than messages: news, warnings, and who came and went.
 
+import { ActionButton } from '/kit/action.js';
 import { moment } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { Card } from '/kit/shell.js';
 import { Badge, Empty } from '/kit/status.js';
 import { get, post } from '/page/agent/api.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Activity } from '/page/agent/types.js' */
 

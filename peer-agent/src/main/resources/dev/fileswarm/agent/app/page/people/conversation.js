@@ -1,5 +1,6 @@
 // One conversation: its messages, the field to write in, and the private link and block of its peer.
 
+import { ActionButton } from '/kit/action.js';
 import { confirmAction } from '/kit/dialog.js';
 import { count, moment } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
@@ -12,7 +13,6 @@ import { useAgent } from '/page/agent/state.js';
 import { startDownloads } from '/page/browse/start.js';
 import { JoinDialog, syncOf } from '/page/sync/start.js';
 import { folderLink } from '/page/sync/state.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Invitation, Message, OfferNotice } from '/page/agent/types.js' */
 

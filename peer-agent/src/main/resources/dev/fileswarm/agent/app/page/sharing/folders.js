@@ -1,5 +1,6 @@
 // The table of synced, pushed and downloaded folders: one row for each, with its path and its state.
 
+import { ActionButton } from '/kit/action.js';
 import { count } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { matcher } from '/kit/match.js';
@@ -17,7 +18,7 @@ import { isRoot, targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { useConflicts } from '/page/sync/folder.js';
 import { WatchState, folderLink } from '/page/sync/state.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Served, ServedFolder, Watch, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */

@@ -1,5 +1,6 @@
 // The dialog that offers files, to every machine or to chosen readers.
 
+import { ActionButton } from '/kit/action.js';
 import { Command } from '/kit/copy.js';
 import { count } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
@@ -8,7 +9,6 @@ import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { PushForm, parseReaders, sourceAt } from '/page/sharing/publish.js';
 import { TaskDialog } from '/page/sharing/task.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Props, Source } from '/page/sharing/publish.js' */
 

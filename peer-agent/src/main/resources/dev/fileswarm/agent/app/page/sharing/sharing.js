@@ -1,5 +1,6 @@
 // The Sharing view: everything that this machine serves, and its subscriptions.
 
+import { ActionButton } from '/kit/action.js';
 import { count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { matcher } from '/kit/match.js';
@@ -26,7 +27,7 @@ import { Subscriptions } from '/page/sharing/subscriptions.js';
 import { UpdateDialog } from '/page/sharing/turns.js';
 import { ShareFolderButton } from '/page/sync/start.js';
 import { WatchProblem } from '/page/sync/state.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { Served, Watch, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */

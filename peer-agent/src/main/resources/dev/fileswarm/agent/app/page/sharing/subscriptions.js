@@ -1,5 +1,6 @@
 // This machine's subscriptions. Hooks are set on the machine only, so a subscription that has one is read-only here.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog, confirmAction } from '/kit/dialog.js';
 import { joinPath } from '/kit/folder.js';
 import { percent } from '/kit/format.js';
@@ -13,7 +14,7 @@ import { Badge, Empty, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { get, post, sentence } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @typedef {object} Followed

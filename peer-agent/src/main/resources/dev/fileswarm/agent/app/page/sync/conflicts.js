@@ -1,5 +1,6 @@
 // Lists the conflict copies of a folder, and shows both sides of one for the user to choose.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog } from '/kit/dialog.js';
 import { size } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
@@ -10,7 +11,7 @@ import { toast } from '/kit/toast.js';
 import { Refusal, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Preview } from '/page/history/preview.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /** @import { FilePreview } from '/page/agent/types.js' */
 

@@ -1,5 +1,6 @@
 // The view of one folder on this machine: its state, its conflicts, its members, and who has changed what lately.
 
+import { ActionButton } from '/kit/action.js';
 import { ago, count, moment, number } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
@@ -14,7 +15,6 @@ import { Conflicts } from '/page/sync/conflicts.js';
 import { Members } from '/page/sync/members.js';
 import { MembersDialog, PartDialog } from '/page/sync/start.js';
 import { WatchProblem, WatchState } from '/page/sync/state.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { SyncChange } from '/page/agent/types.js' */
 

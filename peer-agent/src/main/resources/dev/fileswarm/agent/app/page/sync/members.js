@@ -1,5 +1,6 @@
 // The members of a synced folder with their roles and states. The owner changes roles and removes members here.
 
+import { ActionButton } from '/kit/action.js';
 import { confirmAction } from '/kit/dialog.js';
 import { ago, moment } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
@@ -9,7 +10,7 @@ import { Badge } from '/kit/status.js';
 import { toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 import { targetOf } from '/page/sharing/publish.js';
-import { ActionButton, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @import { Watch } from '/page/agent/types.js'

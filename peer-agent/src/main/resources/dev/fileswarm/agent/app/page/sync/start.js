@@ -1,5 +1,6 @@
 // The dialogs that share a folder, and that sync one which another machine has shared.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog } from '/kit/dialog.js';
 import { joinPath } from '/kit/folder.js';
 import { count } from '/kit/format.js';
@@ -13,7 +14,6 @@ import { Picker } from '/page/picker.js';
 import { parseReaders, sourceAt, targetOf } from '/page/sharing/publish.js';
 import { TaskDialog } from '/page/sharing/task.js';
 import { EVERYTHING, SelectionDialog } from '/page/sync/selection.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Invitation, PathSelection, People, Watch } from '/page/agent/types.js' */
 

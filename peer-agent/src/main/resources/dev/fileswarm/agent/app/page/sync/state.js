@@ -1,5 +1,6 @@
 // The state of a synced or watched folder in plain words, and what to do when it waits or has stopped.
 
+import { ActionButton } from '/kit/action.js';
 import { confirmAction } from '/kit/dialog.js';
 import { number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
@@ -9,7 +10,6 @@ import { post, sentence } from '/page/agent/api.js';
 import { targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { SyncTask } from '/page/sync/start.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Watch, WorkingCopy } from '/page/agent/types.js' */
 

@@ -1,5 +1,6 @@
 // What limits a download, as "fileswarm why" reports it, with a button for each remedy.
 
+import { ActionButton } from '/kit/action.js';
 import { count, rate } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
@@ -9,7 +10,6 @@ import { post, sentence } from '/page/agent/api.js';
 import { pathOf, useAgent } from '/page/agent/state.js';
 import { replaceOrKeepFile, startDownloads } from '/page/browse/start.js';
 import { control } from '/page/transfers/controls.js';
-import { ActionButton } from '/page/widgets.js';
 
 /**
  * @import { Bound, Details, Download } from '/page/agent/types.js'

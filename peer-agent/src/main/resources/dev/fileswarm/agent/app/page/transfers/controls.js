@@ -1,11 +1,11 @@
 // Buttons that pause, resume and remove downloads.
 
+import { ActionButton } from '/kit/action.js';
 import { Dialog } from '/kit/dialog.js';
 import { count } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { post } from '/page/agent/api.js';
 import { pathOf, useAgent } from '/page/agent/state.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Download } from '/page/agent/types.js' */
 

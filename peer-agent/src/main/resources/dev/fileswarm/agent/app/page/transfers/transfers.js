@@ -1,5 +1,6 @@
 // The Transfers view: the agent's traffic, and the lists of downloads and uploads.
 
+import { ActionButton } from '/kit/action.js';
 import { duration, percent, rate, size } from '/kit/format.js';
 import { Name } from '/kit/name.js';
 import { html, useState } from '/kit/preact.js';
@@ -12,7 +13,6 @@ import { Controls, control } from '/page/transfers/controls.js';
 import { SpeedGraph } from '/page/transfers/graph.js';
 import { StateBadge, fractionOf, linkTo, sizeOf, stateOf, titleOf } from '/page/transfers/state.js';
 import { Uploads } from '/page/transfers/uploads.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { Download } from '/page/agent/types.js' */
 
