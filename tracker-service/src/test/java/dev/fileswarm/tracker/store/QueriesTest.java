@@ -111,7 +111,7 @@ class QueriesTest {
         leave(ann, ben, content);
         tracker.clock().advance(Duration.ofDays(2));
         sweep(tracker);
-        TestPeer.registered(strangers, "eve");
+        sync(TestPeer.registered(strangers, "eve"));
         ben.signIn(42_000, 42_001).is(201);
         ben.api()
                 .send("PUT", "/api/v1/sessions/current/writer-key", TestWriters.proof(ben, ann))
@@ -119,6 +119,16 @@ class QueriesTest {
         share(ben, content);
         talk(ben, TestPeer.registered(strangers, "fay"));
         replaceKey(tracker, TestPeer.registered(strangers, "gus"));
+    }
+
+    /** Leaves a report in the store. The earlier ones have gone with their artifact. */
+    private static void sync(TestPeer owner) {
+        TestVersion.of(owner, "notes", 1).publish().is(201);
+        String members = "/api/v1/syncs/" + owner.name() + "/notes/latest";
+        owner.api().delete(members).is(204);
+        owner.api()
+                .send("PUT", members, body("state", "current", "version", 1, "hasAll", true, "keepsAll", true))
+                .is(204);
     }
 
     private static void replaceKey(TestTracker tracker, TestPeer owner) {
