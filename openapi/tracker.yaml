@@ -14585,9 +14585,12 @@ paths:
               examples:
                 artifact-not-found:
                   $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: Artifact not found."
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
         "406":
           content:
             application/problem+json:

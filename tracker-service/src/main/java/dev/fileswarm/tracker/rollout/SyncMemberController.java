@@ -48,7 +48,7 @@ class SyncMemberController {
             operationId = "listSyncMembers",
             summary = "List the machines that sync a tag",
             description = "By name, in one page.")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.NOT_ALLOWED})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping
     Page<SyncMemberView> list(
             @PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {

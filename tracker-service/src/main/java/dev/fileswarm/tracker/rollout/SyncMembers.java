@@ -72,6 +72,7 @@ class SyncMembers implements StoreIndexes {
 
     /** By name, without the machines that may no longer read the artifact. */
     List<SyncMemberView> of(TagId tag, Audience audience, Sight sight) {
+        if (tags.find(tag).isEmpty()) throw tags.notFound(tag);
         List<Stored> reports = mongo.find(startingWith(tag.key() + "/").limit(Page.MAX_LIMIT), Stored.class);
         Map<PeerName, PeerInfo> known = peers.findAll(
                 reports.stream().map(stored -> Membership.nameIn(stored.member)).toList());

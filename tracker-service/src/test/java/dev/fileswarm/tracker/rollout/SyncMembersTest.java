@@ -46,6 +46,7 @@ class SyncMembersTest extends RolloutFixture {
     @Test
     void reports_go_with_their_artifact_and_need_a_tag_and_a_known_state() {
         report(ann, "current").is(404);
+        ann.api().get(path()).isProblem(404, "artifact-not-found"); // as for one that is hidden
         start(1, Map.of());
         report(ann, "dancing").isProblem(400, "validation-failed");
         report(ann, "paused").is(204);
