@@ -90,7 +90,8 @@ class Recovery:
             yield from _other_than(machine.folder / "files", *(artifact.name for artifact in artifacts))
             for pattern in TEMPORARY_NAMES:
                 # The cache of indexes resumes its partial files, and evicts them by age.
-                yield from (path for path in machine.folder.rglob(pattern) if path.parent.name != "indexes")
+                found = (path for path in machine.folder.rglob(pattern) if path.parent.name != "indexes")
+                yield from (path for path in found if not self._team.is_out_of_reach(path))
             # A pending copy stays for a day, in case its version still appears.
             for copy in machine.folder.glob("home/store/trees/*"):
                 if not (copy / "copy.json").exists() and not (copy / "pending.json").exists():

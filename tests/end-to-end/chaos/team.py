@@ -34,6 +34,7 @@ class Team:
         self._user = threading.Lock()
         self._written: set[str] = set()
         self._written_by_hand: set[str] = set()
+        self._former_folders: list[Path] = []
 
     @staticmethod
     def _folder_on(machine: Machine) -> Path:
@@ -108,8 +109,13 @@ class Team:
         shutil.copytree(root, backup, ignore=shutil.ignore_patterns(skipped.name, ".*.part", "*.incoming"))
         kept = lines_in({file: file.read_text() for file in self._visible(backup) if file.is_file()})
         former = root.rename(root.with_name(f"former-{next(self._numbers)}"))
+        self._former_folders.append(former)
         backup.rename(root)
         self._written -= lines_in({file: file.read_text() for file in former.rglob("*") if file.is_file()}) - kept
+
+    def is_out_of_reach(self, path: Path) -> bool:
+        """A user who moves the folder away during an update takes its temporary files where no agent finds them."""
+        return any(path.is_relative_to(former) for former in self._former_folders)
 
     def fill_disk(self, random: Random) -> None:
         ballast = self._small_disk / "ballast"
