@@ -36,6 +36,10 @@ public final class PeerName implements Comparable<PeerName> {
         }
     }
 
+    public static boolean isValid(String text) {
+        return text.matches(FORM) && !RESERVED.contains(text.toLowerCase(Locale.ROOT));
+    }
+
     public String value() {
         return value;
     }

@@ -20,7 +20,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -83,11 +82,9 @@ class ArtifactController {
     /** People know an artifact as {@code OWNER/NAME}, so a search may start with the owner. */
     private static ArtifactStore.Filter filterOf(@Nullable String q, @Nullable String name, @Nullable PeerName owner) {
         String[] parts = q == null ? new String[0] : q.strip().split("/", 2);
-        if (parts.length == 2
-                && parts[0].matches(PeerName.FORM)
-                && !PeerName.RESERVED.contains(parts[0].toLowerCase(Locale.ROOT))
-                && (owner == null || owner.value().equalsIgnoreCase(parts[0])))
-            return new ArtifactStore.Filter(SearchTerms.ofQuery(parts[1]), name, new PeerName(parts[0]));
+        PeerName named = parts.length == 2 && PeerName.isValid(parts[0]) ? new PeerName(parts[0]) : null;
+        if (named != null && (owner == null || owner.equals(named)))
+            return new ArtifactStore.Filter(SearchTerms.ofQuery(parts[1]), name, named);
         return new ArtifactStore.Filter(SearchWords.parse(q), name, owner);
     }
 
