@@ -15,10 +15,9 @@ import dev.fileswarm.agent.download.transfer.FetchReports;
 import dev.fileswarm.agent.download.transfer.JobControl;
 import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.download.transfer.JobTarget;
+import dev.fileswarm.agent.download.transfer.Losses;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.transfer.Transfers;
-import dev.fileswarm.agent.download.tree.LossWatch;
-import dev.fileswarm.agent.download.tree.LostVersions;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -72,7 +71,7 @@ public final class FileTarget implements JobTarget {
     private final DiskRoom room;
     private final FileHistory history;
     private final PrivacyCheck privacy;
-    private final LostVersions lostVersions;
+    private final Losses losses;
 
     public FileTarget(
             FetchRequest request,
@@ -81,14 +80,14 @@ public final class FileTarget implements JobTarget {
             DiskRoom room,
             FileHistory history,
             PrivacyCheck privacy,
-            LostVersions lostVersions) {
+            Losses losses) {
         this.request = request;
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.room = room;
         this.history = history;
         this.privacy = privacy;
-        this.lostVersions = lostVersions;
+        this.losses = losses;
     }
 
     @Override
@@ -108,7 +107,7 @@ public final class FileTarget implements JobTarget {
 
     @Override
     public CompletableFuture<Optional<Finding>> findReplacement() {
-        return lostVersions.findReplacement(request);
+        return losses.findReplacement(request);
     }
 
     @Override
@@ -121,9 +120,7 @@ public final class FileTarget implements JobTarget {
                 transfers.reserve(request, layout.lengthOf(Plans.wanted(request)), layout.sizeBytes(), job, listener)) {
             requireFreeName();
             Optional<JobResult> adopted = adoptInsteadOfReplacing(job, listener);
-            return adopted.isPresent()
-                    ? adopted.get()
-                    : transfer(job, new LossWatch(lostVersions, request, job, listener));
+            return adopted.isPresent() ? adopted.get() : transfer(job, losses.watch(request, job, listener));
         } catch (AgentException e) {
             if (!e.is(ErrorCode.FILE_EXISTS)) throw e;
             return adopt(job, listener).orElseThrow(() -> e);

@@ -4,11 +4,14 @@ import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.artifact.VersionLookup;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.download.transfer.JobControl;
+import dev.fileswarm.agent.download.transfer.Losses;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /** Asks the tracker whether a version or an offered file has lost its last complete copy, and what its tag or name means now. Thread-safe. */
 @NullMarked
-public final class LostVersions implements AutoCloseable {
+public final class LostVersions implements Losses, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LostVersions.class);
 
     private static final int MAX_LISTED = 20;
@@ -76,7 +79,12 @@ public final class LostVersions implements AutoCloseable {
         }
     }
 
-    /** Finds the offer that has replaced a request's file. Empty also if the tracker does not answer in time. */
+    @Override
+    public AgentListener watch(FetchRequest request, JobControl job, AgentListener listener) {
+        return new LossWatch(this, request, job, listener);
+    }
+
+    @Override
     public CompletableFuture<Optional<Finding>> findReplacement(FetchRequest request) {
         return inquire(request)
                 .exceptionally(_ -> Verdict.NONE)
