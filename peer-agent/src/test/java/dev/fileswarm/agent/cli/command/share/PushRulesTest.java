@@ -146,9 +146,13 @@ class PushRulesTest extends TwoWritersFixture {
             assertThat(bucket.getRequestCount()).isPositive();
         }
 
-        assertThat(anna.run("readers", artifact).out()).contains("ben").doesNotContain("carla");
+        assertThat(anna.run("readers", artifact, "--json").out())
+                .contains("\"name\":\"ben\"")
+                .doesNotContain("carla");
         ok(push(anna, annas, "--readers", "carla"));
-        assertThat(anna.run("readers", artifact).out()).contains("carla").doesNotContain("ben");
+        assertThat(anna.run("readers", artifact, "--json").out())
+                .contains("\"name\":\"carla\"")
+                .doesNotContain("\"name\":\"ben\"");
     }
 
     @Test
