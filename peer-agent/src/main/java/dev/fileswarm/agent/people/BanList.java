@@ -71,15 +71,19 @@ public final class BanList {
     public void told(Long newVersion) {
         if (newVersion == null || newVersion == version) return;
         if (!isReading.compareAndSet(false, true)) return;
-        Thread.ofVirtual().name("bans").start(() -> {
-            try {
-                read(newVersion);
-            } catch (TrackerException e) {
-                log.info("cannot read the ban list; retrying at the next heartbeat: {}", e.getMessage());
-            } finally {
-                isReading.set(false);
-            }
-        });
+        Thread.ofVirtual().name("bans").start(() -> update(newVersion));
+    }
+
+    void update(long newVersion) {
+        try {
+            read(newVersion);
+        } catch (TrackerException e) {
+            log.info("cannot read the ban list; retrying at the next heartbeat: {}", e.getMessage());
+        } catch (IllegalStateException e) { // the agent ends, and its store is closed
+            log.debug("stopped reading the ban list: {}", e.getMessage());
+        } finally {
+            isReading.set(false);
+        }
     }
 
     private void read(long newVersion) throws TrackerException {

@@ -118,6 +118,17 @@ class BanListTest {
     }
 
     @Test
+    void a_list_that_arrives_after_the_agent_has_closed_its_store_is_dropped_quietly() {
+        BanList bans = open();
+        list("mallory");
+        catalogue.close();
+
+        bans.update(3);
+
+        assertThat(bans.isBanned(MALLORY)).isFalse();
+    }
+
+    @Test
     void a_replaced_key_is_revoked_for_all_names_and_a_removed_machines_key_for_its_name() throws Exception {
         PeerKey replaced = PeerIdentity.generate().key();
         PeerKey removed = PeerIdentity.generate().key();
