@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.peer.delta.DeltaEncoder;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
@@ -20,6 +21,7 @@ final class BlockEncoder {
     private final Uploads uploads;
     private final LinkCompression compression;
     private final DeltaEncoder deltas = new DeltaEncoder();
+    private final Pacer pacer = new Pacer();
 
     /** A frame, and the size of its data. */
     record Encoded(Frame frame, int dataBytes) {}
@@ -56,7 +58,7 @@ final class BlockEncoder {
             return delta;
         } finally {
             uploads.gate().endRead(job);
-            letOthersRun();
+            pacer.advance(blocks.data().remaining()); // small deltas never fill the socket, so the thread never blocks
         }
     }
 
@@ -67,11 +69,5 @@ final class BlockEncoder {
             log.debug("{} is unusable as a base: {}", base.content().shortForm(), e.toString());
             return Optional.empty();
         }
-    }
-
-    // Small deltas never fill the socket, and a virtual thread that never blocks keeps its carrier.
-    @SuppressWarnings("ThreadPriorityCheck")
-    private static void letOthersRun() {
-        Thread.yield();
     }
 }

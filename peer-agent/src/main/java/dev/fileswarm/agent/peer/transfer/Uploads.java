@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
@@ -12,6 +13,7 @@ import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
@@ -169,10 +171,11 @@ final class Uploads {
     private byte[] blockHashes(ContentSource source, HashesRequest asked) throws IOException {
         if (!source.held().contains(asked.chunk())) return null;
         ByteBuffer hashes = ByteBuffer.allocate(asked.count() * Digest.BYTES);
+        Pacer pacer = new Pacer();
         for (int done = 0; done < asked.count(); done += Request.MAX_BLOCKS) {
-            if (done > 0) Thread.yield();
             int count = Math.min(Request.MAX_BLOCKS, asked.count() - done);
             hashes.put(source.blockHashes(asked.chunk(), asked.first() + done, count));
+            pacer.advance((long) count * ChunkLayout.BLOCK_BYTES);
         }
         return hashes.array();
     }
