@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,22 +112,32 @@ final class Browser implements AutoCloseable {
     }
 
     private static ChromeOptions options(Path folder) throws IOException {
-        return new ChromeOptions()
-                .setBinary(firstOf(BROWSERS))
-                .addArguments(
-                        "--headless",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-quic",
-                        "--no-first-run",
-                        "--disable-background-networking",
-                        "--disable-component-update",
-                        "--disable-sync",
-                        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
-                        "--hide-scrollbars",
-                        "--force-prefers-reduced-motion",
-                        "--window-size=1400,1600",
-                        "--user-data-dir=" + Files.createDirectories(folder));
+        return new ChromeOptions().setBinary(firstOf(BROWSERS)).addArguments(arguments(folder));
+    }
+
+    private static List<String> arguments(Path folder) throws IOException {
+        return List.of(
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
+                "--hide-scrollbars",
+                "--force-prefers-reduced-motion",
+                "--window-size=1400,1600",
+                "--user-data-dir=" + Files.createDirectories(folder));
+    }
+
+    /** Returns a page as a browser on another host shows it, as HTML. */
+    static String renderOn(OtherHost host, String address, Path folder) throws IOException {
+        List<String> command = new ArrayList<>(List.of(firstOf(BROWSERS), "--dump-dom"));
+        command.addAll(arguments(folder));
+        command.add(address);
+        return host.run(command);
     }
 
     private static String firstOf(List<String> programs) {

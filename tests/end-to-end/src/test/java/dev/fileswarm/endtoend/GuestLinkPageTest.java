@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** An owner finds a folder on the agent's page and makes a link to it, and a guest opens that link. */
+@Isolated("other tests' agents would announce the address that leads to the other host")
 @Tag("slow")
 class GuestLinkPageTest {
     private static final String ROW = ".table-row";
@@ -51,6 +54,36 @@ class GuestLinkPageTest {
             browser.await("h1", "album");
             assertThat(browser.texts(".listing a")).containsExactly("zoo/", "apple", "part2", "part10", "Zebra");
             browser.assertPresentable("guest-listing");
+        }
+    }
+
+    @Test
+    void a_guest_on_another_host_opens_a_link_until_its_files_are_withdrawn(@TempDir Path folder) throws IOException {
+        Browser.require();
+        try (OtherHost guest = new OtherHost();
+                Network network = Network.start(folder);
+                Browser browser = Browser.start(folder.resolve("browser"))) {
+            network.peer("olga");
+            Fileswarm olga = network.home("olga");
+            Path menu = Files.writeString(network.folder("party").resolve("menu.txt"), "soup and cake");
+            olga.run("push", menu.getParent().toString()).expect(0);
+            browser.open(olga.run("page", "--no-browser").expect(0).out().strip());
+            browser.click(browser.await(ROW, "party"), "button[aria-label='Create link']");
+            browser.click("dialog button", "Start gateway and create");
+            URI link = URI.create(browser.await("dialog code", "/links/").getText());
+            String address = "http://" + OtherHost.ADDRESS_OF_THIS_HOST + ":" + link.getPort() + link.getRawPath();
+
+            assertThat(Browser.renderOn(guest, address, folder.resolve("guest")))
+                    .contains("<h1", "party", "menu.txt");
+            assertThat(guest.run(List.of("curl", "--silent", "--fail", address + "menu.txt")))
+                    .isEqualTo("soup and cake");
+
+            olga.run("withdraw", menu.getParent().toString()).expect(0);
+            browser.open("http://127.0.0.1:" + link.getPort() + link.getRawPath());
+            assertThat(browser.await("main .card").getText())
+                    .doesNotContain("menu.txt", "fileswarm ")
+                    .containsIgnoringCase("ask");
+            browser.assertPresentable("guest-withdrawn");
         }
     }
 }
