@@ -96,6 +96,16 @@ export function ago(instant) {
 }
 
 /**
+ * @param {string[]} names
+ * @param {number} [most] how many to spell out
+ * @returns {string} such as `ann, ben and 3 others`
+ */
+export function abridge(names, most = 10) {
+  const rest = names.length > most ? ` and ${count(names.length - most, 'other')}` : '';
+  return names.slice(0, most).map(printable).join(', ') + rest;
+}
+
+/**
  * @param {{content: string, name: string}} offer
  * @returns {string} a command that names the file by its content id, which is unambiguous, and saves it under this offer's name
  */

@@ -1,6 +1,7 @@
 // The list of bans, which includes machines that have left.
 
 import { moment } from '/kit/format.js';
+import { matcher } from '/kit/match.js';
 import { html, useMemo } from '/kit/preact.js';
 import { Card } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
@@ -22,7 +23,8 @@ export function Bans({ q }) {
   /** @type {import('./list.js').List<Ban>} */
   const list = useList(['bans']);
   // A revoked key has a placeholder for a name, and no ban to lift.
-  const rows = useMemo(() => list.items?.filter(({ name, retired }) => !retired && name.toLowerCase().includes(q.toLowerCase())), [list.items, q]);
+  const matches = matcher(q);
+  const rows = useMemo(() => list.items?.filter(({ name, retired }) => !retired && matches(name)), [list.items, q]);
 
   /** @param {FormData} fields */
   async function banByName(fields) {

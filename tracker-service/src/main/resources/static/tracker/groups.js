@@ -1,6 +1,6 @@
 // Groups of machines. A group exists for as long as it has a member.
 
-import { count, number } from '/kit/format.js';
+import { abridge, count, number } from '/kit/format.js';
 import { html, useMemo } from '/kit/preact.js';
 import { href, navigate, useRoute } from '/kit/router.js';
 import { Card } from '/kit/shell.js';
@@ -10,7 +10,7 @@ import { request } from './api.js';
 import { FormButton, wordsOf } from './forms.js';
 import { ListTable, useList } from './list.js';
 import { MembersHeader } from './member-parts.js';
-import { abridge, changeEach, parseLabel, readMembers, requireMachines } from './names.js';
+import { changeEach, parseLabel, readMembers, requireMachines } from './names.js';
 
 /** @import { Member } from './api.js' */
 /** @typedef {{name: string, machines: number, online: number}} Group */

@@ -1,12 +1,11 @@
 // Banning and removing a machine. Neither keeps it out while its invitation is usable, so both offer to revoke that.
 
-import { count } from '/kit/format.js';
+import { abridge, count } from '/kit/format.js';
 import { html } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
 import { toast } from '/kit/toast.js';
 import { confirmed } from './actions.js';
 import { find, readList, request } from './api.js';
-import { abridge } from './names.js';
 
 /** @import { Member, MemberDetails } from './api.js' */
 

@@ -3,6 +3,7 @@
 import { Dialog } from '/kit/dialog.js';
 import { ago, number, percent, rate, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { matcher } from '/kit/match.js';
 import { sortBy } from '/kit/order.js';
 import { html, useMemo } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
@@ -148,7 +149,8 @@ function Cells({ machines }) {
 /** @param {{machines: Subscriber[]}} props */
 function MachineTable({ machines }) {
   const q = useRoute().params.get('q') ?? '';
-  const rows = useMemo(() => machines.filter(({ peer }) => peer.toLowerCase().includes(q.toLowerCase())), [machines, q]);
+  const matches = matcher(q);
+  const rows = useMemo(() => machines.filter(({ peer }) => matches(peer)), [machines, q]);
   const search = html`<${SearchField} label="Search machines" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />`;
   return html`
     <${Card} title="Details" actions=${search} flush>

@@ -1,6 +1,7 @@
 // The list of machines, with its filters. Operators see more of each machine than other users.
 
 import { count, number, size } from '/kit/format.js';
+import { matcher } from '/kit/match.js';
 import { naturalOrder } from '/kit/order.js';
 import { html, useMemo, useState } from '/kit/preact.js';
 import { href, navigate, setParams, useRoute } from '/kit/router.js';
@@ -95,7 +96,8 @@ export function MembersView() {
   const show = params.get('show') ?? '';
   /** @type {List<Member>} without the operator's token, only the fields of a Peer */
   const list = useList([operator ? 'members' : 'peers']);
-  const matches = useMemo(() => list.items?.filter((member) => hasText(member, q) && (!operator || passesFilters(member, params))), [list.items, params]);
+  const hasText = peerMatcher(q);
+  const matches = useMemo(() => list.items?.filter((member) => hasText(member) && (!operator || passesFilters(member, params))), [list.items, params]);
   const rows = useMemo(() => matches?.filter((TABS.find((tab) => tab.show === show) ?? TABS[0]).includes), [matches]);
   const tabs = [
     ...TABS.filter((tab) => operator || tab.show !== 'outdated').map((tab) => ({ ...tab, count: matches?.filter(tab.includes).length })),
@@ -113,11 +115,12 @@ export function MembersView() {
 }
 
 /**
- * @param {Peer} peer
- * @param {string} text
+ * @param {string} text a search for names, or the start of an address
+ * @returns {(peer: Peer) => boolean}
  */
-function hasText(peer, text) {
-  return [peer.name, ...(peer.addresses ?? []).map(({ host }) => host)].some((value) => value.toLowerCase().includes(text.toLowerCase()));
+function peerMatcher(text) {
+  const matches = matcher(text);
+  return ({ name, addresses = [] }) => matches(name) || addresses.some(({ host }) => host.startsWith(text.trim().toLowerCase()));
 }
 
 /**

@@ -1,12 +1,11 @@
 // Checks the names of machines and groups that an operator has typed, before anything is changed.
 
-import { count } from '/kit/format.js';
+import { abridge } from '/kit/format.js';
 import { readList } from './api.js';
 
 /** @import { Member } from './api.js' */
 
 const LABEL = /^[a-z0-9][a-z0-9._-]{0,31}$/;
-const MAX_NAMES = 10;
 
 /**
  * @param {string} text
@@ -50,10 +49,4 @@ export async function changeEach(names, change) {
       throw new Error(`${error.message} ${done > 0 ? `The change was made only for ${abridge(names.slice(0, done))}.` : ''}`.trim());
     });
   }
-}
-
-/** @param {string[]} names */
-export function abridge(names) {
-  const rest = names.length > MAX_NAMES ? ` and ${count(names.length - MAX_NAMES, 'other')}` : '';
-  return names.slice(0, MAX_NAMES).join(', ') + rest;
 }

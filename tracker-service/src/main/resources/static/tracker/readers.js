@@ -1,6 +1,7 @@
 // Who may read an artifact.
 
 import { confirmAction } from '/kit/dialog.js';
+import { abridge } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { Card } from '/kit/shell.js';
@@ -9,7 +10,7 @@ import { confirmed } from './actions.js';
 import { find, request } from './api.js';
 import { FormButton, IconButton, wordsOf } from './forms.js';
 import { Pending } from './list.js';
-import { abridge, changeEach, parseLabel, readMembers, requireMachines } from './names.js';
+import { changeEach, parseLabel, readMembers, requireMachines } from './names.js';
 import { useSession } from './session.js';
 
 /** @import { Member, Reader } from './api.js' */

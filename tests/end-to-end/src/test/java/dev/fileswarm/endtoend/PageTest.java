@@ -197,7 +197,8 @@ class PageTest {
         browser.click("dialog label", "pete/data:v1");
         checkLook("agent-stop");
         browser.confirm("Stop sharing");
-        browser.await("body", "Stopped sharing 2 items");
+        assertThat(browser.await(".toast", "Stopped sharing pete/data:v").getText())
+                .contains("pete/data:v1", "pete/data:v3");
         assertThat(pete.run("shares").out()).contains("pete/data:v2").doesNotContain("pete/data:v1", "pete/data:v3");
     }
 

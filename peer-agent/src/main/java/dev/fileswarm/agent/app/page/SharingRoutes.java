@@ -86,8 +86,8 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
-    /** How many items were withdrawn, and what other machines can still download. */
-    record Withdrawal(int count, List<String> stillServed) {}
+    /** The names of what was withdrawn, and what other machines can still download. */
+    record Withdrawal(List<String> names, List<String> stillServed) {}
 
     /** One of this machine's artifacts, or only one untagged version of it. */
     record Removal(String artifact, @Nullable Long version) {
@@ -171,7 +171,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     private Withdrawal withdraw(Selection selection) throws AgentException, IOException {
         List<Share> withdrawn = agent.withdraw(selection.paths());
         return new Withdrawal(
-                withdrawn.size(),
+                withdrawn.stream().map(Share::name).distinct().toList(),
                 monitor.stillServed(selection.paths(), withdrawn).stream()
                         .map(Advice::text)
                         .toList());

@@ -2,7 +2,7 @@
 
 import { chooseAction } from '/kit/dialog.js';
 import { joinPath, placeOf } from '/kit/folder.js';
-import { count } from '/kit/format.js';
+import { abridge } from '/kit/format.js';
 import { toast } from '/kit/toast.js';
 import { Refusal, post } from '/page/agent/api.js';
 import { isRoot } from '/page/sharing/publish.js';
@@ -26,7 +26,7 @@ const MAX_AT_ONCE = 200;
  * @param {Wanted[]} items
  */
 export async function startDownloads({ downloadFolder, refresh }, items) {
-  if (items.length > MAX_AT_ONCE) throw new Error(`Select at most ${MAX_AT_ONCE} items. To move more, push their folder as one artifact.`);
+  if (items.length > MAX_AT_ONCE) throw new Error(`Select at most ${MAX_AT_ONCE} files and folders. To move more, push their folder as one artifact.`);
   const started = [];
   const refusals = [];
   for (const item of items) {
@@ -38,7 +38,7 @@ export async function startDownloads({ downloadFolder, refresh }, items) {
     }
   }
   refresh();
-  if (started.length > 0) toast(`Downloading ${started.length === 1 ? started[0] : count(started.length, 'item')}.`);
+  if (started.length > 0) toast(`Downloading ${abridge(started, 3)}.`);
   if (refusals.length > 0) throw new Error(refusals[0] + (refusals.length > 1 ? ` ${refusals.length - 1} more did not start.` : ''));
 }
 

@@ -3,6 +3,7 @@
 import { count } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { naturalOrder } from '/kit/order.js';
+import { matcher } from '/kit/match.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, navigate } from '/kit/router.js';
@@ -56,7 +57,8 @@ export function PeopleView({ tab, peer }) {
 function Contacts({ contacts, open }) {
   const [typed, setTyped] = useState('');
   const query = typed.trim().toLowerCase();
-  const found = contacts.filter((contact) => contact.name.toLowerCase().includes(query));
+  const matches = matcher(query);
+  const found = contacts.filter((contact) => matches(contact.name));
   const isNewName = PEER_NAME.test(query) && !contacts.some((contact) => contact.key === query);
 
   /** @param {SubmitEvent} event */

@@ -151,8 +151,9 @@ function linkTo({ artifact, versions, workingCopy }) {
   return href(['browse', ...artifact.split('/')], { version: versions.at(-1), copy: workingCopy?.path });
 }
 
-/** @param {ServedFolder} folder */
-function readersOf({ isPrivate, readers }) {
+/** @param {Row} folder */
+function readersOf({ isPrivate, readers, watch }) {
+  if (watch?.sync) return 'Its members';
   if (isPrivate === null) return 'Unknown';
   return isPrivate ? (readers?.join(', ') ?? 'Private') : 'Public';
 }

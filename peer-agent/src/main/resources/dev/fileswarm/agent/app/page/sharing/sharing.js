@@ -1,7 +1,7 @@
 // The Sharing view: everything that this machine serves, and its subscriptions.
 
 import { ActionButton } from '/kit/action.js';
-import { count, size } from '/kit/format.js';
+import { abridge, count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { matcher } from '/kit/match.js';
 import { Name } from '/kit/name.js';
@@ -105,7 +105,7 @@ function Shared({ items, reload }) {
     const withdrawn = await chooseWithdrawn(candidates, meant, items, watches);
     if (withdrawn.length === 0) return;
     const stopped = await post('withdrawals', { paths: wordsFor(withdrawn) });
-    toast(`Stopped sharing ${count(stopped.count, 'item')}.`);
+    toast(stopped.names.length > 0 ? `Stopped sharing ${abridge(stopped.names, 3)}.` : 'This machine no longer shares that.');
     for (const text of stopped.stillServed) toast(text, 'danger');
     setSelected(new Set());
     reload();

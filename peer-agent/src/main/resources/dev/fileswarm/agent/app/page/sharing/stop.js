@@ -1,7 +1,7 @@
 // The question before this machine stops sharing files or folders.
 
 import { confirmAction } from '/kit/dialog.js';
-import { count, moment } from '/kit/format.js';
+import { abridge, count, moment } from '/kit/format.js';
 import { naturalOrder } from '/kit/order.js';
 import { html, useState } from '/kit/preact.js';
 import { toast } from '/kit/toast.js';
@@ -54,11 +54,19 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
       ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi>${lastCopies.includes(item.name) && ' (the only copy)'}</label>`)}
     </div>`;
   }
-  const title = `Stop sharing ${snapshots.length > 0 ? snapshots[0].name.replace(/:v\d+$/, '') : count(inPlace.length, 'item')}?`;
+  const title = `Stop sharing ${abridge(namesOf(candidates), 1)}?`;
   const isConfirmed = await confirmAction({ title, text: html`<${Question} />`, action: 'Stop sharing', danger: true });
   if (!isConfirmed) return [];
   if (inPlace.length + deleted.length === 0) toast('Nothing was selected, so everything is still shared.');
   return [...inPlace, ...deleted];
+}
+
+/**
+ * @param {Withdrawn[]} items
+ * @returns {string[]} each folder and file once, however many versions of it there are
+ */
+function namesOf(items) {
+  return [...new Set(items.map(({ isTree, name }) => (isTree ? name.replace(/:v\d+$/, '') : name)))];
 }
 
 /**
@@ -105,8 +113,8 @@ function consequences(withdrawn, all, watches) {
   const below = all.filter((item) => !named.has(withoutVersion(item)) && item.origin !== 'snapshot' && isCovered(item));
   const ended = watches.filter((watch) => isCovered(watch) || snapshots.includes(`${watch.artifact}:v${watch.version}`));
   const sentences = [
-    withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
-    below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
+    `Machines will no longer get ${abridge(withdrawn.map((item) => item.name), MAX_NAMED)} from this machine.`,
+    below.length > 0 && `This includes ${abridge(namesOf(below), MAX_NAMED)} in the same folder.`,
     ended.length > 0 && `${ended.map((watch) => watch.artifact).join(', ')} will no longer be kept current.`,
     ended.some((watch) => watch.sync === 'writer' && watch.state !== 'current') && 'Some of your changes may not have reached the others yet.',
     'Your own files stay on disk.',
