@@ -2,6 +2,7 @@
 
 import { ProblemContext, isRepeatedClick, useAction } from './action.js';
 import { html, useContext, useId, useLayoutEffect, useRef, useState } from './preact.js';
+import { useRoute } from './router.js';
 import { Notice } from './status.js';
 import { Store, useStore } from './store.js';
 
@@ -98,16 +99,20 @@ export function chooseAction(question) {
   });
 }
 
+/** @param {Answer} choice */
+function answer(choice) {
+  const question = pending.value;
+  pending.value = null;
+  question?.resolve(choice);
+}
+
 /** Renders the pending confirmation. The shell includes it. */
 export function Confirmation() {
   const question = useStore(pending);
+  const view = useRoute().path.join('/');
+  useLayoutEffect(() => answer('cancel'), [view]); // a question belongs to the view that has asked it
   if (!question) return null;
 
-  /** @param {Answer} choice */
-  const answer = (choice) => {
-    pending.value = null;
-    question.resolve(choice);
-  };
   const actions = html`
     <button type="button" autofocus onClick=${() => answer('cancel')}>Cancel</button>
     <button class="${question.alternative ? '' : 'primary'} ${question.danger ? 'danger' : ''}">${question.action}</button>

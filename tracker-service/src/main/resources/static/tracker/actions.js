@@ -1,8 +1,10 @@
 // What an operator can change. Everything destructive asks first.
 
 import { confirmAction } from '/kit/dialog.js';
+import { abridge } from '/kit/format.js';
 import { attempt } from '/kit/toast.js';
 import { request } from './api.js';
+import { readMembers, subscribes } from './names.js';
 
 /** @import { Invitation, Offer, Rollout } from './api.js' */
 
@@ -36,8 +38,10 @@ export function removeOffer({ name, owner, content, agentless }) {
  * @param {string} owner
  * @param {string} name
  */
-export function removeArtifact(owner, name) {
-  const text = 'This deletes all of its versions and tags from the tracker, and cannot be undone. Machines keep the files that they have.';
+export async function removeArtifact(owner, name) {
+  const subscribers = (await readMembers()).filter((member) => subscribes(member, owner, name)).map((member) => member.name);
+  const affected = subscribers.length > 0 ? ` Its subscribers get no further versions: ${abridge(subscribers)}.` : '';
+  const text = `This deletes all of its versions and tags from the tracker, and cannot be undone. Machines keep the files that they have.${affected}`;
   return confirmed({ title: `Remove ${owner}/${name}?`, text, action: 'Remove', danger: true }, `Removed ${owner}/${name}.`, () =>
     request('DELETE', ['artifacts', owner, name]),
   );

@@ -1,5 +1,6 @@
 // One artifact: its tags with their rollouts, its readers, its archives, and its versions.
 
+import { ActionButton } from '/kit/action.js';
 import { CopyButton } from '/kit/copy.js';
 import { shellWord } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
@@ -54,7 +55,7 @@ export function ArtifactView({ owner, name }) {
     <${ViewHeader} title=${title} crumbs=${crumbs} subtitle=${describeLength(versions, 'version')}>
       <a class="button" href=${href(['files', owner, name])}><${Icon} name="folder" />Browse files</a>
       <${CopyButton} label="Copy download command" text=${`fileswarm get ${shellWord(title)}`} />
-      ${operator && html`<button type="button" class="danger" onClick=${remove}><${Icon} name="trash" />Remove</button>`}
+      ${operator && html`<${ActionButton} kind="danger" icon="trash" action=${remove}>Remove<//>`}
     <//>
     <${Card} title="Tags" flush>
       <${RolloutTable}

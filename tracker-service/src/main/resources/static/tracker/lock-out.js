@@ -9,10 +9,16 @@ import { find, readList, request } from './api.js';
 
 /** @import { Member, MemberDetails } from './api.js' */
 
+/** @typedef {Awaited<ReturnType<typeof readConsequences>>} Consequences */
+
 /** @param {string} name */
 export function ban(name) {
-  const explain = () => html`<p>${name} loses access, and so does every other name with the same key. You can lift the ban later.</p>`;
-  return lockOut(name, { action: 'Ban', done: 'Banned', explain }, () => request('PUT', ['bans', name]));
+  /** @param {Consequences} consequences */
+  const explain = ({ isOpen }) => html`
+    <p>${name} loses access, and so does every other name with the same key. You can lift the ban later.</p>
+    ${isOpen && html`<p>This tracker is open, so the machine can join again with a new key.</p>`}
+  `;
+  return lockOut(name, { action: 'Ban', explain }, () => request('PUT', ['bans', name]).then(() => `Banned ${name}.`));
 }
 
 /**
@@ -29,29 +35,41 @@ export function banUnusedName(name) {
 
 /** @param {string} name */
 export function removeMember(name) {
-  /** @param {string[]} owns */
-  const explain = (owns) => html`
+  let shouldBan = false;
+  const choose = (/** @type {{currentTarget: HTMLInputElement}} */ event) => (shouldBan = event.currentTarget.checked);
+  /** @param {Consequences} consequences */
+  const explain = ({ owns, canReturn }) => html`
     <p>This frees the name, and deletes its subscriptions, offers and messages from the tracker.</p>
     ${owns.length > 0 && html`<${Notice} tone="danger" title="This also deletes ${count(owns.length, 'artifact')}">${abridge(owns)}<//>`}
+    ${canReturn &&
+    html`
+      <${Notice} tone="warning" title="This tracker is open">The machine's agent joins again as soon as it runs, unless you ban it.<//>
+      <label class="option"><input type="checkbox" name="ban" onChange=${choose} />Also ban its name and key</label>
+    `}
   `;
-  return lockOut(name, { action: 'Remove', done: 'Removed', explain }, () => request('DELETE', ['peers', name]));
+  return lockOut(name, { action: 'Remove', explain }, async ({ canReturn }) => {
+    // The tracker knows the key only until the removal.
+    if (shouldBan) await request('PUT', ['bans', name]);
+    await request('DELETE', ['peers', name]);
+    if (shouldBan) return `Removed and banned ${name}.`;
+    return canReturn ? `Removed ${name}. Its agent joins again if it runs.` : `Removed ${name}.`;
+  });
 }
 
 /**
  * @param {string} name
- * @param {{action: string, done: string, explain: (owns: string[]) => import('/kit/preact.js').View}} wording
- * @param {() => Promise<unknown>} change
+ * @param {{action: string, explain: (consequences: Consequences) => import('/kit/preact.js').View}} wording
+ * @param {(consequences: Consequences) => Promise<string>} change says what it has done
  * @returns {Promise<boolean>} whether the user confirmed and the change succeeded
  */
-async function lockOut(name, { action, done, explain }, change) {
+async function lockOut(name, { action, explain }, change) {
   const consequences = await readConsequences(name).catch((error) => toast(error.message, 'danger'));
   if (!consequences) return false;
-  const { owns, invitationId, others, isOpen } = consequences;
+  const { invitationId, others } = consequences;
   let shouldRevoke = false;
   const choose = (/** @type {{currentTarget: HTMLInputElement}} */ event) => (shouldRevoke = event.currentTarget.checked);
   const text = html`<div class="stack">
-    ${explain(owns)}
-    ${isOpen && html`<p>This tracker is open, so the machine can join again with a new key.</p>`}
+    ${explain(consequences)}
     ${invitationId &&
     html`
       <${Notice} tone="warning" title="Its invitation is still usable">
@@ -60,10 +78,10 @@ async function lockOut(name, { action, done, explain }, change) {
       <label class="option"><input type="checkbox" onChange=${choose} />Also revoke invitation ${invitationId}</label>
     `}
   </div>`;
-  return confirmed({ title: `${action} ${name}?`, text, action, danger: true }, `${done} ${name}.`, async () => {
+  return confirmed({ title: `${action} ${name}?`, text, action, danger: true }, '', async () => {
     // Revoking comes first, so that the machine cannot join again in between.
     if (invitationId && shouldRevoke) await request('DELETE', ['invitations', invitationId]);
-    await change();
+    toast(await change(consequences));
   });
 }
 
@@ -75,5 +93,5 @@ async function readConsequences(name) {
   /** @type {{items: Member[]}} */
   const joined = invitationId ? await readList(['members'], { params: { invitation: invitationId } }) : { items: [] };
   const others = joined.items.map((member) => member.name).filter((other) => other !== details?.member.name);
-  return { owns: details?.owns ?? [], invitationId, others, isOpen: tracker.open };
+  return { owns: details?.owns ?? [], invitationId, others, isOpen: tracker.open, canReturn: tracker.open && !details?.member.banned };
 }

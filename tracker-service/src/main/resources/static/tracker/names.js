@@ -50,3 +50,12 @@ export async function changeEach(names, change) {
     });
   }
 }
+
+/**
+ * @param {Member} member
+ * @param {string} owner
+ * @param {string} name
+ */
+export function subscribes({ subscriptions }, owner, name) {
+  return subscriptions.some((tag) => [`${owner}/${name}`.toLowerCase(), `${owner.toLowerCase()}/*`].includes(tag.split(':')[0].toLowerCase()));
+}

@@ -10,7 +10,7 @@ import { confirmed } from './actions.js';
 import { find, request } from './api.js';
 import { FormButton, IconButton, wordsOf } from './forms.js';
 import { Pending } from './list.js';
-import { changeEach, parseLabel, readMembers, requireMachines } from './names.js';
+import { changeEach, parseLabel, readMembers, requireMachines, subscribes } from './names.js';
 import { useSession } from './session.js';
 
 /** @import { Member, Reader } from './api.js' */
@@ -104,15 +104,6 @@ async function findLeftOut({ owner, name }, candidates, readers) {
  */
 function isAdmitted({ name, groups }, readers) {
   return readers.some((reader) => (reader.startsWith('@') ? groups.includes(reader.slice(1)) : reader.toLowerCase() === name.toLowerCase()));
-}
-
-/**
- * @param {Member} member
- * @param {string} owner
- * @param {string} name
- */
-function subscribes({ subscriptions }, owner, name) {
-  return subscriptions.some((tag) => [`${owner}/${name}`.toLowerCase(), `${owner.toLowerCase()}/*`].includes(tag.split(':')[0].toLowerCase()));
 }
 
 export function PrivateBadge() {

@@ -137,14 +137,13 @@ final class WaitingPaths {
                                 .and("; to accept it: ")
                                 .command(sync.arguments("sync") + " --allow deletion"));
             case KEPT_BACK ->
-                add(
-                        names + describeFinding(detail),
-                        Advice.of(IGNORING + "; to publish it: ").command(allowing(detail, paths)));
+                addAllowable(
+                        names + describeFinding(detail), IGNORING + "; to publish it: ", allowanceFor(detail, paths));
             case WAS_IGNORED ->
-                add(
+                addAllowable(
                         names + ", which the rules have left out until a move or a colleague changed that",
-                        Advice.of(IGNORING + "; to publish it: ")
-                                .command(allowing(Finding.Kind.EXCLUDED.word(), List.of())));
+                        IGNORING + "; to publish it: ",
+                        Finding.Kind.EXCLUDED.word());
             case LINK_LEADS_OUTSIDE ->
                 add(names + ", because a link must not lead outside the folder", Advice.of(IGNORING));
             case SPECIAL -> add(names + ", because sockets, pipes and devices cannot be synced", Advice.of(IGNORING));
@@ -159,13 +158,15 @@ final class WaitingPaths {
                 add(
                         names + ", which is to become a file, but has files that are left out",
                         Advice.of("move those files elsewhere"));
-            case UNFINISHED ->
-                add(
-                        detailed,
-                        detail.equals(Companions.PENDING_LOG)
-                                ? Advice.of("a database follows when it is closed; " + AFTER_CRASH)
-                                : Advice.of("a file follows when it is finished; to publish it as it is: ")
-                                        .command(allowing(Finding.Kind.INCOMPLETE.word(), paths)));
+            case UNFINISHED -> {
+                if (detail.equals(Companions.PENDING_LOG))
+                    add(detailed, Advice.of("a database follows when it is closed; " + AFTER_CRASH));
+                else
+                    addAllowable(
+                            detailed,
+                            "a file follows when it is finished; to publish it as it is: ",
+                            allowanceFor(Finding.Kind.INCOMPLETE.word(), paths));
+            }
             case OPEN -> {
                 if (detail.isEmpty())
                     add(
@@ -195,15 +196,21 @@ final class WaitingPaths {
         };
     }
 
-    /** The command that publishes a single path, or else all paths of a kind. */
-    private String allowing(String kind, List<String> paths) {
+    /** The value of {@code --allow} that publishes a single path, or else all paths of a kind. */
+    private static String allowanceFor(String kind, List<String> paths) {
         boolean isNamed = paths.size() == 1
                 && !Finding.Kind.isWord(paths.getFirst())
                 && !paths.getFirst().startsWith("-");
-        return sync.arguments("push") + " --allow " + ShellWord.of(isNamed ? paths.getFirst() : kind);
+        return isNamed ? paths.getFirst() : kind;
+    }
+
+    private void addAllowable(String problem, String beforeCommand, String allowance) {
+        Advice remedy =
+                Advice.of(beforeCommand).command(sync.arguments("push") + " --allow " + ShellWord.of(allowance));
+        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands(), allowance));
     }
 
     private void add(String problem, Advice remedy) {
-        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands()));
+        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands(), /* allow= */ null));
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.openqa.selenium.Keys;
 
 /** An owner finds a folder on the agent's page and makes a link to it, and a guest opens that link. */
 @Isolated("other tests' agents would announce the address that leads to the other host")
@@ -54,6 +55,10 @@ class GuestLinkPageTest {
             browser.await("h1", "album");
             assertThat(browser.texts(".listing a")).containsExactly("zoo/", "apple", "part2", "part10", "Zebra");
             browser.assertPresentable("guest-listing");
+            browser.await("input[type=search]").sendKeys("part", Keys.ENTER);
+            browser.awaitGone(".listing a", "Zebra");
+            browser.await(".listing a", "part10");
+            assertThat(browser.texts(".listing a")).containsExactly("part2", "part10");
         }
     }
 

@@ -95,6 +95,43 @@ class PageMistakesTest {
     }
 
     @Test
+    void the_review_of_a_push_leads_back_to_the_form_in_which_a_secret_can_be_left_out() throws IOException {
+        Path tool = network.file("tool/main.py", 100, 7).getParent();
+        Files.writeString(tool.resolve(".env"), "PASSWORD=example");
+        browser.open(page + "sharing");
+        browser.click("button", "Push a folder");
+        pick(tool);
+        browser.click("dialog button", "Choose this folder");
+        fill("message", "a tool" + Keys.ENTER);
+        browser.await("dialog button", "Push anyway");
+        browser.assertPresentable("review-back");
+        browser.click("dialog button", "Back");
+
+        browser.await(PROBLEM, ".env");
+        assertThat(browser.await("dialog input[name=message]").getDomProperty("value"))
+                .isEqualTo("a tool");
+        browser.await("dialog textarea[name=exclude]").sendKeys(".env");
+        browser.click("dialog button", "Push");
+        browser.await("dialog", "Pushed ben/tool:v1");
+    }
+
+    @Test
+    void a_subscription_to_a_mistyped_artifact_asks_first() throws IOException {
+        ann.run("push", network.file("survey/answers.csv", 100, 8).getParent().toString())
+                .expect(0);
+        browser.open(page + "sharing/subscriptions");
+        browser.click("button", "Subscribe");
+        fill("reference", "ann/survy" + Keys.ENTER);
+        browser.await("dialog", "Did you mean ann/survey?");
+        browser.press(Keys.ESCAPE);
+        browser.awaitGone("dialog", "Did you mean");
+
+        fill("reference", "ann/survey" + Keys.ENTER);
+        browser.await(ROW, "ann/survey");
+        assertThat(browser.texts(ROW)).noneMatch(row -> row.contains("survy"));
+    }
+
+    @Test
     void an_offer_with_a_mistyped_reader_keeps_the_chosen_files() throws IOException {
         Path letters = network.file("letters/chosen.txt", 100, 2).getParent();
         network.file("letters/other.txt", 100, 3);

@@ -232,7 +232,7 @@ class PageTest {
         assertThat(browser.texts("dialog li"))
                 .singleElement()
                 .asString()
-                .matches("pete/slip.txt:v1/slip.txt \\(link \\S+, expires .+\\)");
+                .matches("pete/slip.txt:v1/slip.txt \\(link:\\S+, expires .+\\)");
         checkLook("agent-stop-linked");
         browser.confirm("Stop sharing");
         browser.awaitGone(ROW, "pete/slip.txt");

@@ -166,7 +166,11 @@ class SyncPageTest {
         browser.click(".notice button", "Delete 2 files");
         await().atMost(Fileswarm.TIMEOUT).until(() -> Files.notExists(saras.resolve(DRAFT)));
         assertThat(saras.resolve(".env")).doesNotExist();
-        Files.delete(sams.resolve(".env"));
+
+        assertThat(browser.await(".notice", "which may be secret").getText()).doesNotContain("--allow");
+        browser.click(".notice button", "Sync anyway");
+        browser.confirm("Sync anyway");
+        awaitText(saras.resolve(".env"), "PASSWORD=1");
     }
 
     /** People who take turns: Review leads to the update, and so does Download. */

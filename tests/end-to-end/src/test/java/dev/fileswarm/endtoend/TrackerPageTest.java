@@ -639,6 +639,33 @@ class TrackerPageTest {
     }
 
     @Test
+    void a_removal_at_an_open_tracker_offers_the_ban_that_keeps_the_machine_out() throws IOException {
+        network.home("unwanted").run("register", "unwanted").expect(0);
+        signInAndOpen("members?q=unwanted");
+        browser.click("button[aria-label='Remove unwanted']");
+        browser.await("dialog", "joins again as soon as it runs, unless you ban it");
+        browser.click("dialog input[name=ban]");
+        browser.assertPresentable("remove-and-ban");
+        browser.confirm("Remove");
+
+        browser.await(".toast", "Removed and banned unwanted");
+        assertThat(network.home("unwanted").run("register", "unwanted").err()).contains("banned");
+    }
+
+    @Test
+    void the_question_before_an_artifacts_removal_names_its_subscribers_and_ends_with_its_view() throws IOException {
+        push("brochure", "first");
+        subscribers("kiosk", 2, "brochure");
+        signInAndOpen("artifacts/ann/brochure");
+        browser.click(".view-header button", "Remove");
+        browser.await("dialog", "get no further versions: kiosk1, kiosk2.");
+
+        browser.run("history.back()");
+        browser.awaitGone("dialog", "");
+        ann.run("versions", "brochure").expect(0);
+    }
+
+    @Test
     void a_change_of_a_group_counts_only_the_machines_that_it_has_changed() throws IOException {
         peer("rack-1");
         peer("rack-2");

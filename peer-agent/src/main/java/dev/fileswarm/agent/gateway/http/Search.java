@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.NaturalOrder;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.http.format.Listing;
 import dev.fileswarm.agent.gateway.http.format.Row;
@@ -49,12 +50,11 @@ final class Search {
         return isComplete;
     }
 
-    /** Keeps the first matches, and reads no further. Those with all words in their own name come first. */
+    /** Keeps the first matches, and reads no further. Those with all words in their own name come first, in natural order. */
     Stream<Row> select(Stream<Row> found) {
         List<Row> matches = found.limit(MAX_MATCHES + 1).toList();
         if (matches.size() > MAX_MATCHES) markIncomplete();
-        return matches.stream()
-                .limit(MAX_MATCHES)
+        return NaturalOrder.sorted(matches.stream().limit(MAX_MATCHES).toList(), Row::path).stream()
                 .sorted(Comparator.comparing(row -> !matches(TreePaths.name(row.path()))));
     }
 }

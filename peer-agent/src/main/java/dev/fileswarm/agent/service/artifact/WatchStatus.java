@@ -86,9 +86,16 @@ public record WatchStatus(
         }
     }
 
-    /** Some paths that wait for the same cause, and the remedy. */
+    /**
+     * Some paths that wait for the same cause, and the remedy.
+     *
+     * @param allow the value of {@code --allow} that publishes them; null if none does
+     */
     public record Waiting(
-            String problem, String advice, @NotPrinted List<Advice.Command> commands) {
+            String problem,
+            String advice,
+            @NotPrinted List<Advice.Command> commands,
+            @Nullable String allow) {
         public Advice remedy() {
             return new Advice(Advice.Kind.GENERAL, advice, commands);
         }

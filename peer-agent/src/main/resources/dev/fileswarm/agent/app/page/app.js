@@ -96,7 +96,7 @@ function banner({ status, isConnected }, error) {
   if (error) return html`<${ConnectionLost} error=${error} />`;
   if (isConnected) return null;
   return html`<${Notice} tone="warning" title="Not connected to the tracker">
-    ${sentence(status.trackerState)} Running transfers continue, and the agent keeps trying. If this lasts, run
+    ${sentence(status.trackerState.replace(/^away: /, ''))} Running transfers continue, and the agent keeps trying. If this lasts, run
     ${' '}<code>fileswarm doctor</code>.
   <//>`;
 }

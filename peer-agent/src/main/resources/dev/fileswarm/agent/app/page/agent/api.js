@@ -56,6 +56,16 @@ export function adviceForPage(advice) {
   return clauses.length > 0 ? sentence(clauses.join('; ').replace(/^or /, '')) : '';
 }
 
+/**
+ * The same for a problem that its advice follows.
+ *
+ * @param {string} text
+ */
+export function forPage(text) {
+  const [problem, ...clauses] = text.split('; ');
+  return sentence([problem, ...clauses.filter((clause) => !TERMINAL_WORD.test(clause))].join('; '));
+}
+
 /** Redeems the code in the URL, if there is one. A failure shows as {@link SignedOut} on the next call. */
 export async function openSession() {
   const code = new URLSearchParams(location.hash.slice(1)).get('open');

@@ -99,7 +99,7 @@ function subjectOf(target) {
 /** @param {{link: Link, onClose: () => void}} props */
 export function LinkDialog({ link, onClose }) {
   return html`<${Dialog} title="Link" onClose=${onClose} actions=${html`<button type="button" onClick=${onClose}>Close</button>`}>
-    <p class="wrap">It opens <bdi>${link.subject}</bdi> until ${moment(link.expires)}. You can revoke it under Sharing.</p>
+    <p class="wrap">This link is for <bdi>${link.subject}</bdi>, until ${moment(link.expires)}. You can revoke it under Sharing.</p>
     <${QrCode} text=${link.url} />
     <${Command} text=${link.url} label="Copy link" />
     ${link.caveat && html`<${Notice}>${sentence(link.caveat)}<//>`}

@@ -70,7 +70,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
 
   const matches = matcher(query);
   return html`
-    <${Card} title="Folders" actions=${html`<${ActionButton} kind="small" icon="refresh" action=${refresh}>Check now<//>`} flush>
+    <${Card} title=${copies.some((copy) => copy.isFile) ? 'Folders, and files with versions' : 'Folders'} actions=${html`<${ActionButton} kind="small" icon="refresh" action=${refresh}>Check now<//>`} flush>
       <${Table}
         label="Shared folders"
         rows=${rowsOf(folders, watches, conflicts).filter((folder) => matches(folder.name, folder.path))}
@@ -165,7 +165,8 @@ function stateOf(folder) {
   if (watch) return html`<${WatchState} watch=${watch} />${conflictBadge}`;
   if (hasNewer) return html`<${Badge} tone="accent">v${tagVersion} is newer<//>${edited ? ` ${edited} edited` : ''}${conflictBadge}`;
   if (edited) return html`${count(edited, 'file')} edited${conflictBadge}`;
-  return html`${hasNewer === null ? 'Unknown' : 'Newest version'}${conflictBadge}`;
+  const otherwise = folder.workingCopy ? 'Unknown' : 'Served';
+  return html`${hasNewer === null ? otherwise : 'Newest version'}${conflictBadge}`;
 }
 
 /** @param {{artifact: string, path: string}} folder */

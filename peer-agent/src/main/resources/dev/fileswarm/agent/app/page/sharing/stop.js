@@ -91,7 +91,7 @@ function EndingLinks({ links }) {
   return html`
     <p>${count(links.length, 'link')} for guests will stop working:</p>
     <ul>
-      ${links.map((link) => html`<li key=${link.name}><bdi>${link.subject}</bdi> (link ${link.name}, expires ${moment(link.expires)})</li>`)}
+      ${links.map((link) => html`<li key=${link.name}><bdi>${link.subject}</bdi> (${link.name}, expires ${moment(link.expires)})</li>`)}
     </ul>
   `;
 }

@@ -12,7 +12,7 @@ import { href, navigate } from '/kit/router.js';
 import { Card } from '/kit/shell.js';
 import { Badge, Empty, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
-import { get, post, sentence } from '/page/agent/api.js';
+import { Refusal, get, post, sentence } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Pending } from '/page/widgets.js';
 
@@ -111,6 +111,18 @@ function RowActions({ row: { reference, folder, hasHook, isConfigured, progress 
   `;
 }
 
+/**
+ * A machine may subscribe before the first push, but a missing artifact is more often a typo.
+ *
+ * @param {string} artifact
+ * @returns {Promise<boolean>} whether to go on
+ */
+async function confirmIfMissing(artifact) {
+  const failure = await post('artifact', artifact).then(() => null, (error) => error);
+  if (!(failure instanceof Refusal) || failure.code !== 'artifact-not-found') return true;
+  return confirmAction({ title: `Wait for ${artifact}?`, text: failure.message, action: 'Subscribe anyway' });
+}
+
 /** @param {{reference?: string, onClose: () => void}} props */
 export function SubscribeDialog({ reference: initial = '', onClose }) {
   const { downloadFolder } = useAgent();
@@ -120,6 +132,7 @@ export function SubscribeDialog({ reference: initial = '', onClose }) {
   const folder = typedFolder ?? joinPath(downloadFolder, name && name !== '*' ? `${owner}-${name}` : owner);
 
   async function subscribe() {
+    if (name && name !== '*' && !(await confirmIfMissing(`${owner}/${name}`))) return;
     await post('subscriptions', { reference: reference.trim(), folder });
     onClose();
     navigate(href(['sharing', 'subscriptions']));

@@ -4,12 +4,12 @@ import { Dialog } from '/kit/dialog.js';
 import { number, size } from '/kit/format.js';
 import { html, useEffect, useState } from '/kit/preact.js';
 import { Notice, Progress } from '/kit/status.js';
-import { Refusal, adviceForPage, post, sentence } from '/page/agent/api.js';
+import { Refusal, adviceForPage, forPage, post, sentence } from '/page/agent/api.js';
 
 /** @import { View } from '/kit/preact.js' */
 /** @import { Finding } from '/page/agent/api.js' */
 
-/** @typedef {{label: string, danger?: boolean, run: (fields: FormData) => void}} Step */
+/** @typedef {{label: string, danger?: boolean, run: (fields: FormData) => void, back?: () => void}} Step */
 
 const MAX_WARNINGS = 20;
 
@@ -26,7 +26,7 @@ const MAX_WARNINGS = 20;
  * @param {View} [props.instead] a button for a better way than accepting them
  * @param {(result: any) => Step} [props.next] the step that follows a preview
  * @param {Record<string, (reason: string) => void>} [props.onRefusal] by error code; called instead of showing that failure; must unmount the dialog
- * @param {(problem: string) => void} [props.onFailure] called for any other failure; must return to the form that has led here
+ * @param {(problem: string) => void} [props.onFailure] called for any other failure, and by Back after findings; must return to the form that has led here
  * @param {() => void} props.onClose
  */
 export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onRefusal = {}, onFailure, onClose }) {
@@ -46,8 +46,8 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   function onEvent(event) {
     if (event.type === 'hashing' || event.type === 'progress') setProgress(event);
     if (event.type === 'refused') warn(`${event.file}: ${event.message}`);
-    if (event.type === 'warning') warn(event.text);
-    if (event.type === 'note') warn(sentence(event.text));
+    if (event.type === 'warning') warn(forPage(event.text));
+    if (event.type === 'note') warn(forPage(event.text));
   }
 
   /** @param {unknown} result */
@@ -69,7 +69,8 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   function ask(findings) {
     const run = () => repeat(() => setAccepted([...(accepted ?? []), ...findings.map(({ text }) => text)]));
     setEnding(html`<${Findings} title="Nothing is published yet" findings=${findings} />`);
-    setStep({ label: anyway, danger: true, run });
+    const back = onFailure && (() => onFailure(findings.map(({ text }) => sentence(text)).join('\n')));
+    setStep({ label: anyway, danger: true, run, back });
   }
 
   /** @param {string} reason */
@@ -103,7 +104,7 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   const isDone = ending && !step;
   const actions = html`
     <button type="button" class=${isDone ? 'primary' : ''} onClick=${onClose}>${isDone ? 'Done' : 'Cancel'}</button>
-    ${step?.danger && instead}
+    ${step?.back && html`<button type="button" onClick=${step.back}>Back</button>`} ${step?.danger && instead}
     ${step?.danger && html`<button type="button" class="danger" onClick=${(/** @type {any} */ event) => step.run(new FormData(event.target.form))}>${step.label}</button>`}
     ${step && !step.danger && html`<button class="primary">${step.label}</button>`}
   `;

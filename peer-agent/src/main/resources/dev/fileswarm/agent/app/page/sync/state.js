@@ -6,7 +6,7 @@ import { number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { href } from '/kit/router.js';
 import { Badge, Notice } from '/kit/status.js';
-import { post, sentence } from '/page/agent/api.js';
+import { forPage, post } from '/page/agent/api.js';
 import { targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { SyncTask } from '/page/sync/start.js';
@@ -59,6 +59,13 @@ export function WatchProblem({ watch }) {
     setDialog({ type: behind === null ? PushAgainDialog : UpdateDialog, copy: { ...copy, tag } });
   }
   const answer = (/** @type {boolean} */ confirms) => () => post('syncs/deletions', { path, artifact, confirms });
+
+  /** @param {Watch['unshared']['waiting'][number]} cause */
+  async function allow(cause) {
+    const text = `Every member of ${artifact} then gets ${cause.problem}.`;
+    if (!(await confirmAction({ title: 'Sync it anyway?', text, action: 'Sync anyway', danger: true }))) return;
+    await post('syncs', { path, name: targetOf(watch), writers: [], readers: [], keepBoth: false, accepted: [cause.allow] });
+  }
   const causes = unshared.waiting.length < 2 ? [{ problem, advice }] : unshared.waiting.map((cause) => ({ ...cause, problem: `it is waiting for ${cause.problem}` }));
   const held = unshared.heldDeletions + unshared.heldIncomingDeletions;
   const actions = watch.sync
@@ -71,7 +78,12 @@ export function WatchProblem({ watch }) {
   return html`
     ${problem &&
     html`<${Notice} tone=${toneOf(watch)} title=${title} actions=${actions}>
-      ${causes.map((cause) => html`<p class="wrap">${sentence([cause.problem, cause.advice].filter(Boolean).join('; ')).replace(/\.$/, '')}</p>`)}
+      ${causes.map(
+        (cause, at) => html`
+          <p class="wrap">${forPage([cause.problem, cause.advice].filter(Boolean).join('; '))}</p>
+          ${unshared.waiting[at]?.allow && html`<p><${ActionButton} kind="small" action=${() => allow(unshared.waiting[at])}>Sync anyway…<//></p>`}
+        `,
+      )}
     <//>`}
     ${polling && html`<${Notice} title=${`${targetOf(watch)} is scanned at intervals`}><p class="wrap">${polling}</p><//>`}
     ${isAccepting && html`<${SyncTask} title="Send your edits" request=${{ path, name: targetOf(watch), writers: [], readers: [] }} onClose=${() => setAccepting(false)} />`}
