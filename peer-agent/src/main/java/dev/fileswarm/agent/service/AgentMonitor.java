@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,6 +48,9 @@ public interface AgentMonitor {
 
     /** Asks the tracker how many online peers hold all of a content. */
     int completeCopies(ContentId content) throws AgentException;
+
+    /** Asks the tracker for the machines that follow any tag of an artifact. */
+    List<String> subscribersOf(ArtifactId artifact) throws AgentException;
 
     /** Returns what each listed download of a tree fetches, such as {@code anna/model:v7/data}, by its target's path. */
     Map<String, String> treeDownloads();

@@ -210,8 +210,11 @@ class PageTest {
         browser.await("main", "Download v3");
         assertThat(pete.run("versions", "data").out()).contains("v1", "v3").doesNotContain("v2");
 
+        RestPeer.register(network.trackerUrl(), "kiosk").subscribe("pete", "data");
         browser.click(".view-header button", "Remove");
-        assertThat(browser.await("dialog").getText()).contains("2 versions").doesNotContain("Remove only");
+        assertThat(browser.await("dialog").getText())
+                .contains("2 versions", "no further versions: kiosk.")
+                .doesNotContain("Remove only");
         browser.confirm("Remove all");
         browser.await(ROW, MEETING);
         assertThat(pete.run("versions", "data").status()).isNotZero();

@@ -20,17 +20,24 @@ import dev.fileswarm.agent.service.gateway.GatewayUsage;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.RolloutClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link AgentMonitor}. */
@@ -85,6 +92,19 @@ record Monitor(
         return TrackerProblems.explaining(() -> tracker.artifacts().latest(null, null, Integer.MAX_VALUE).stream()
                 .map(ArtifactVersion::of)
                 .toList());
+    }
+
+    @Override
+    public List<String> subscribersOf(ArtifactId artifact) throws AgentException {
+        return TrackerProblems.explaining(() -> {
+            RolloutClient rollouts = tracker.rollouts();
+            Set<PeerName> names = new TreeSet<>();
+            for (Rollout rollout :
+                    Page.all(after -> rollouts.list(artifact.owner(), artifact.name(), after, Page.MAX_LIMIT)))
+                rollouts.subscribers(artifact.owner(), artifact.name(), new Reference.Tag(rollout.tag()))
+                        .forEach(subscriber -> names.add(subscriber.peer()));
+            return names.stream().map(PeerName::value).toList();
+        });
     }
 
     @Override

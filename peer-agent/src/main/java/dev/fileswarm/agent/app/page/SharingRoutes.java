@@ -24,6 +24,7 @@ import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Review;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -155,6 +156,11 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 Selection.class,
                 selection -> agent.trees().lastCopies(selection.paths()));
         api.call("withdrawals/links", Selection.class, selection -> agent.linksEndingWith(selection.paths()));
+        api.call(
+                "subscribers",
+                String.class,
+                name -> monitor.subscribersOf(
+                        UserInput.parse(() -> ArtifactId.parse(name), ErrorCode.BAD_REFERENCE, "")));
         api.action("removals", Removal.class, this::remove);
     }
 

@@ -2,7 +2,7 @@
 
 import { ActionButton } from '/kit/action.js';
 import { chooseAction } from '/kit/dialog.js';
-import { count } from '/kit/format.js';
+import { abridge, count } from '/kit/format.js';
 import { html } from '/kit/preact.js';
 import { href, navigate } from '/kit/router.js';
 import { toast } from '/kit/toast.js';
@@ -18,10 +18,13 @@ export function RemoveButton({ version, versions, tags, refresh }) {
   const isRemovableAlone = versions.length > 1 && versions.some((listed) => listed.number === number) && tagsOf(version, tags).length === 0;
 
   async function remove() {
+    /** @type {string[]} */
+    const subscribers = await post('subscribers', artifact);
+    const affected = subscribers.length > 0 ? `If it is removed altogether, its subscribers get no further versions: ${abridge(subscribers)}.` : '';
     const answer = await chooseAction({
       title: `Remove ${artifact}?`,
       text: `It has ${count(versions.length, 'version')}. What you remove is deleted from the tracker, and from this machine's kept copies and history.
-        This cannot be undone. Pushed and downloaded files stay where they are.`,
+        This cannot be undone. Pushed and downloaded files stay where they are. ${affected}`,
       action: versions.length > 1 ? 'Remove all' : 'Remove',
       alternative: isRemovableAlone ? `Remove only v${number}` : undefined,
       danger: true,
