@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The library, and the owners of the holds that outlast a restart: files and trees. */
+/** The library, and the owners of the providers that outlast a restart: files and trees. */
 @NullMarked
 record HeldContent(
         Catalogue catalogue,

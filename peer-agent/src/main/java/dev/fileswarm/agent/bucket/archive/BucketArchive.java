@@ -10,7 +10,7 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
@@ -130,9 +130,9 @@ public final class BucketArchive implements AutoCloseable {
     }
 
     private Optional<ContentSource> localBody(ArtifactVersion version) {
-        return shared.library().holds(version.body(), version.scope()).stream()
-                .filter(hold -> hold.reason() == Hold.Reason.TREE)
-                .map(Hold::source)
+        return shared.library().providers(version.body(), version.scope()).stream()
+                .filter(provider -> provider.reason() == Provider.Reason.TREE)
+                .map(Provider::source)
                 .filter(source -> source.held().isComplete())
                 .findFirst();
     }

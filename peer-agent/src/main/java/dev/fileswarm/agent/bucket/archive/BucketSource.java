@@ -9,7 +9,7 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -74,8 +74,8 @@ final class BucketSource implements ContentSource {
         this.verified = held.copy();
     }
 
-    Hold hold() {
-        return new Hold(this, Hold.Reason.BUCKET, part.scope(), prefix.artifact());
+    Provider provider() {
+        return new Provider(this, Provider.Reason.BUCKET, part.scope(), prefix.artifact());
     }
 
     /** Holds the chunks whose objects have no problem, and returns the first problem. */

@@ -6,9 +6,9 @@ import dev.fileswarm.agent.bucket.http.ParallelRequests;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.swarm.library.FileHold;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.Marker;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.name.Reference;
@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records of an artifact as last listed, and their holds in the library. A hold has only the chunks whose objects are present and not
- * known to be unreadable. A record has no holds until its signature is verified, because a writer of the bucket can make one up. Not thread-safe.
+ * The records of an artifact as last listed, and their providers in the library. A provider has only the chunks whose objects are present and not
+ * known to be unreadable. A record has no providers until its signature is verified, because a writer of the bucket can make one up. Not thread-safe.
  */
 final class ServedVersions {
     private static final Logger log = LoggerFactory.getLogger(ServedVersions.class);
@@ -50,8 +50,8 @@ final class ServedVersions {
         }
     }
 
-    /** The holds that serve a version's files by id, and that mark a version without a body as complete. */
-    private record ById(BucketFiles files, Hold ofFiles, Hold ofVersion) {}
+    /** The providers that serve a version's files by id, and that mark a version without a body as complete. */
+    private record ById(BucketFiles files, Provider ofFiles, Provider ofVersion) {}
 
     private final Buckets.Shared shared;
     private final ArtifactPrefix prefix;
@@ -154,7 +154,7 @@ final class ServedVersions {
             ChunkSet before = source.held();
             source.audit(inventory, object -> problemOf(object, inventory, deletions))
                     .ifPresentOrElse(problem -> lost.put(entry.getKey(), problem), () -> lost.remove(entry.getKey()));
-            shared.library().add(source.hold());
+            shared.library().add(source.provider());
             if (!source.held().equals(before)) shared.library().announce(source.content());
         });
         verified.forEach(this::serveById);
@@ -164,22 +164,23 @@ final class ServedVersions {
 
     private void serveById(VersionRecord record) {
         boolean isChange = record.derived() != null;
-        ById holds = byId.computeIfAbsent(record, _ -> {
+        ById providers = byId.computeIfAbsent(record, _ -> {
             BucketFiles files = new BucketFiles(
                     sourceOf(record.parts().getFirst()), sourceOf(record.parts().getLast()), shared.cache());
-            Hold ofFiles = new FileHold(files, prefix.artifact(), record.scope(), /* isAnnounced= */ isChange).hold();
+            Provider ofFiles =
+                    new FileProvider(files, prefix.artifact(), record.scope(), /* isAnnounced= */ isChange).provider();
             shared.library().serve(ofFiles);
             return new ById(
                     files,
                     ofFiles,
-                    new Hold(
+                    new Provider(
                             new Marker.OfVersion(record.version().body()),
-                            Hold.Reason.BUCKET,
+                            Provider.Reason.BUCKET,
                             record.scope(),
                             prefix.artifact()));
         });
-        if (isChange && lossOf(record).isEmpty()) shared.library().serve(holds.ofVersion());
-        else if (isChange) shared.library().withdraw(holds.ofVersion());
+        if (isChange && lossOf(record).isEmpty()) shared.library().serve(providers.ofVersion());
+        else if (isChange) shared.library().withdraw(providers.ofVersion());
     }
 
     private BucketSource sourceOf(VersionRecord.Part part) {
@@ -244,7 +245,7 @@ final class ServedVersions {
             return true;
         });
         sources.forEach((part, source) -> {
-            if (!parts.contains(part)) shared.library().withdraw(source.hold());
+            if (!parts.contains(part)) shared.library().withdraw(source.provider());
         });
         sources.keySet().retainAll(parts);
         lost.keySet().retainAll(parts);

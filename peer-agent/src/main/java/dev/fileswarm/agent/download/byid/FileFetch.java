@@ -18,8 +18,8 @@ import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.library.FileHashes;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
@@ -135,7 +135,7 @@ public final class FileFetch implements AutoCloseable {
         try (Library.Registration _ = transfers.detour(content, swarm.origin().detour());
                 PartFile part = PartFile.open(
                         folder, String.valueOf(target.getFileName()), content, HashProgress.NONE, Umask.NONE);
-                Library.Registration _ = transfers.library().serve(Hold.of(part))) {
+                Library.Registration _ = transfers.library().serve(Provider.of(part))) {
             try {
                 DownloadPlan plan = Plans.of(swarm.options(), id);
                 if (!similar.isEmpty() && swarm.options().from() == null) {

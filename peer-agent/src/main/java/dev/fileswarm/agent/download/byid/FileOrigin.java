@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.download.byid;
 
 import dev.fileswarm.agent.download.transfer.Transfers;
-import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.signing.Scope;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record FileOrigin(
         ArtifactId artifact, Scope scope, @Nullable ContentId checkpoint) {
     ContentId id() {
-        return FileHold.idOf(artifact, scope);
+        return FileProvider.idOf(artifact, scope);
     }
 
     public Transfers.Detour detour() {

@@ -8,8 +8,8 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -240,7 +240,7 @@ public final class UnfinishedFiles implements AutoCloseable {
             if (delete) key.left().delete();
             return;
         }
-        library.withdraw(Hold.of(part));
+        library.withdraw(Provider.of(part));
         if (delete) part.discard();
         else part.close();
     }
@@ -249,12 +249,12 @@ public final class UnfinishedFiles implements AutoCloseable {
         synchronized (this) {
             open.values().remove(part);
         }
-        library.withdraw(Hold.of(part));
+        library.withdraw(Provider.of(part));
         part.close();
     }
 
     private void serve(PartFile part) {
-        library.add(Hold.of(part));
+        library.add(Provider.of(part));
         if (!part.held().isEmpty()) library.announce(part.content());
     }
 
@@ -269,7 +269,7 @@ public final class UnfinishedFiles implements AutoCloseable {
         last.forEach(FileOpening::awaitEnd);
         synchronized (this) {
             for (PartFile part : open.values()) {
-                library.withdraw(Hold.of(part));
+                library.withdraw(Provider.of(part));
                 part.close();
             }
             open.clear();

@@ -8,8 +8,8 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.peer.selection.Demand;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -234,7 +234,7 @@ final class ChunkCache {
 
     /** Stops seeding. The chunks stay on the disk. */
     synchronized void stopSeeding() {
-        entries.values().forEach(entry -> library.remove(entry.hold));
+        entries.values().forEach(entry -> library.remove(entry.provider));
         unannounced.addAll(entries.keySet());
     }
 
@@ -268,7 +268,7 @@ final class ChunkCache {
             entry = new Entry(files, new CacheSource(this, files));
             entries.put(content, entry);
             usedBytes += entry.overheadBytes;
-            library.add(entry.hold);
+            library.add(entry.provider);
         }
         return entry;
     }
@@ -336,7 +336,7 @@ final class ChunkCache {
         if (!entry.slots.isEmpty()) return;
         entries.remove(entry.files.content());
         usedBytes -= entry.overheadBytes;
-        library.remove(entry.hold);
+        library.remove(entry.provider);
         try {
             entry.files.delete();
         } catch (IOException e) {
@@ -360,7 +360,7 @@ final class ChunkCache {
     /** A content with at least one stored or pinned chunk. Changed under the cache's lock. */
     private static final class Entry {
         final ContentFolder files;
-        final Hold hold;
+        final Provider provider;
         final ChunkSet stored;
         final Map<Integer, Slot> slots = new HashMap<>();
         final Set<Slot> missing = new LinkedHashSet<>();
@@ -371,7 +371,7 @@ final class ChunkCache {
         Entry(ContentFolder files, ContentSource source) {
             int chunkCount = files.content().layout().chunkCount();
             this.files = files;
-            this.hold = new Hold(source, Hold.Reason.CACHE, files.content().scope());
+            this.provider = new Provider(source, Provider.Reason.CACHE, files.content().scope());
             this.stored = ChunkSet.none(chunkCount);
             this.overheadBytes = overheadOf(chunkCount);
         }

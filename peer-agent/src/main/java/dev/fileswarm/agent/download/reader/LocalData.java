@@ -4,8 +4,8 @@ import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -80,9 +80,9 @@ public final class LocalData {
     /** Reads bytes of a chunk that is not held, and returns false unless a part of a tree has all of their files. */
     boolean readFiles(ByteBuffer into, long offset) {
         if (use == Use.IGNORED) return false;
-        for (Hold hold : library.holds(content.id(), content.scope())) {
+        for (Provider provider : library.providers(content.id(), content.scope())) {
             try {
-                if (hold.source().readFiles(into.slice(), offset)) return true;
+                if (provider.source().readFiles(into.slice(), offset)) return true;
             } catch (IOException e) {
                 log.debug("the files of {} cannot be read locally: {}", content, e.toString());
             }

@@ -13,8 +13,8 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -107,9 +107,9 @@ final class OwnChunks {
         // A part of a tree has the manifest even if it fills no chunk.
         ContentSource own = library.find(part.content(), part.scope())
                 .filter(source -> !source.held().isEmpty())
-                .or(() -> library.holds(part.content(), part.scope()).stream()
-                        .filter(hold -> hold.reason() == Hold.Reason.TREE)
-                        .map(Hold::source)
+                .or(() -> library.providers(part.content(), part.scope()).stream()
+                        .filter(provider -> provider.reason() == Provider.Reason.TREE)
+                        .map(Provider::source)
                         .findFirst())
                 .orElse(null);
         if (own == null) return Optional.empty();

@@ -12,8 +12,8 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class SideFetch implements AutoCloseable {
 
     /** Lets other machines fetch the chunks that have arrived. */
     public void serve() {
-        served = transfers.library().serve(Hold.of(part()));
+        served = transfers.library().serve(Provider.of(part()));
     }
 
     public DownloadSummary run(DownloadPlan plan, DownloadTarget target, AgentListener listener)

@@ -16,10 +16,10 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
-import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.FileSource;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
@@ -57,9 +57,10 @@ final class StagingById implements AutoCloseable {
         this.totalBytes = update.written().bytesOf(update.index());
 
         TreeRequest tree = request.tree();
-        Stream<Hold> checkpoint =
-                chains.checkpointOf(tree, /* mayFetch= */ false).stream().map(content -> content.hold(tree.scope()));
-        Hold files = new FileHold(staged::find, tree.artifact(), tree.scope(), /* isAnnounced= */ true).hold();
+        Stream<Provider> checkpoint = chains.checkpointOf(tree, /* mayFetch= */ false).stream()
+                .map(content -> content.provider(tree.scope()));
+        Provider files =
+                new FileProvider(staged::find, tree.artifact(), tree.scope(), /* isAnnounced= */ true).provider();
         this.fetch = chains.fetchFiles(update.download());
         this.served =
                 library.serveAll(Stream.concat(Stream.of(files), checkpoint).toList());

@@ -117,7 +117,7 @@ public final class TreeFetcher {
                 PatchTransfer patch = new PatchTransfer(download, transfers, indexes, job, listener, hashing)) {
             long foundBytes = part.receivedBytes();
             job.opened(foundBytes);
-            Consumer<MetadataSource> serve = source -> served.add(library.serve(source.hold(part.scope())));
+            Consumer<MetadataSource> serve = source -> served.add(library.serve(source.provider(part.scope())));
             serve.accept(new MetadataSource(download.id().index(), indexes.fileOf(request.tree())));
 
             ReuseMap local = update.findLocalData(base, isNeeded -> {

@@ -8,8 +8,8 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.signing.Scope;
@@ -76,7 +76,7 @@ public final class HeldTrees {
     public List<LeasedCopy> likeliestFor(ArtifactId artifact, Scope scope) {
         ToLongFunction<SharedTree> rank =
                 tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
-        return library.sources(Hold.Reason.TREE, SharedTree.class, scope).reversed().stream()
+        return library.sources(Provider.Reason.TREE, SharedTree.class, scope).reversed().stream()
                 .filter(tree -> !tree.copy().isMissing())
                 .sorted(Comparator.comparingLong(rank).reversed())
                 .limit(MAX_SEARCHED)
@@ -94,7 +94,7 @@ public final class HeldTrees {
         for (Path path : request.options().reusePaths()) {
             if (Files.exists(path)) named.add(RealPaths.of(path));
         }
-        return library.sources(Hold.Reason.TREE, SharedTree.class, wanted.scope()).stream()
+        return library.sources(Provider.Reason.TREE, SharedTree.class, wanted.scope()).stream()
                 .filter(tree ->
                         named.contains(tree.root()) || tree.copy().artifact().equals(wanted.artifact()))
                 .filter(tree -> !tree.copy().tree().equals(wanted.id()))
@@ -106,7 +106,7 @@ public final class HeldTrees {
 
     /** The most complete copy of one version, in exactly this scope. */
     public Optional<LeasedCopy> copyOf(ArtifactId artifact, long version, Scope scope) {
-        return library.sources(Hold.Reason.TREE, SharedTree.class, scope).stream()
+        return library.sources(Provider.Reason.TREE, SharedTree.class, scope).stream()
                 .filter(tree -> tree.copy().artifact().equals(artifact)
                         && tree.copy().version() == version
                         && tree.copy().scope().equals(scope))

@@ -43,7 +43,7 @@ public record LocalFolder(SharedTrees trees, Path path, ArtifactId artifact) {
 
     /** The holdings that the next push by hand replaces. */
     public long countHoldings() {
-        return pushedInPlace().mapToLong(tree -> tree.holds().size()).sum();
+        return pushedInPlace().mapToLong(tree -> tree.providers().size()).sum();
     }
 
     /** Stops serving all that was pushed in place. */

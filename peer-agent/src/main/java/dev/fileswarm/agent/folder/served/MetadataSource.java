@@ -12,7 +12,7 @@ import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -51,8 +51,8 @@ public final class MetadataSource implements ContentSource {
         this.manifest = patch.manifest();
     }
 
-    public Hold hold(Scope scope) {
-        return new Hold(this, Hold.Reason.METADATA, scope);
+    public Provider provider(Scope scope) {
+        return new Provider(this, Provider.Reason.METADATA, scope);
     }
 
     /** Whether the file exists and has the content. */

@@ -14,8 +14,8 @@ import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
-import dev.fileswarm.agent.swarm.library.FileHold;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -177,12 +177,12 @@ public final class SharedTree implements ContentSource {
     }
 
     /** The body comes last, so that a peer that finds it also finds the index. A missing copy serves nothing. */
-    List<Hold> holds() {
-        Hold ofBody = new Hold(this, Hold.Reason.TREE, copy.scope(), copy.artifact());
+    List<Provider> providers() {
+        Provider ofBody = new Provider(this, Provider.Reason.TREE, copy.scope(), copy.artifact());
         if (copy.isMissing()) return List.of(ofBody);
-        Stream<Hold> ofMetadata = Stream.concat(patch.stream(), metadata.stream())
-                .map(source -> source.hold(copy.scope()).in(copy.artifact()));
-        Hold ofFiles = new FileHold(byId, copy.artifact(), copy.scope(), !copy.hasBody()).hold();
+        Stream<Provider> ofMetadata = Stream.concat(patch.stream(), metadata.stream())
+                .map(source -> source.provider(copy.scope()).in(copy.artifact()));
+        Provider ofFiles = new FileProvider(byId, copy.artifact(), copy.scope(), !copy.hasBody()).provider();
         return Stream.concat(ofMetadata, Stream.of(ofFiles, ofBody)).toList();
     }
 

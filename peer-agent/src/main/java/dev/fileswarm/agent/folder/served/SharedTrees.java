@@ -8,7 +8,7 @@ import dev.fileswarm.agent.folder.working.PrivateFolders;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.event.Notice;
-import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -250,7 +250,7 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             if (tree.content().equals(content))
                 return Optional.of(tree.copy().reference().toString());
-            if (FileHold.idOf(tree.copy().artifact(), tree.copy().scope()).equals(content))
+            if (FileProvider.idOf(tree.copy().artifact(), tree.copy().scope()).equals(content))
                 return Optional.of("files of " + tree.copy().artifact());
             if (tree.hasPatch(content))
                 return Optional.of("the patch of " + tree.copy().reference());
@@ -283,12 +283,12 @@ public final class SharedTrees implements AutoCloseable {
 
     private void serve(SharedTree tree) {
         served.add(tree);
-        tree.holds().forEach(library::serve);
+        tree.providers().forEach(library::serve);
     }
 
     private void stopServing(SharedTree tree) {
         served.remove(tree);
-        tree.holds().forEach(library::withdraw);
+        tree.providers().forEach(library::withdraw);
         tree.close();
     }
 

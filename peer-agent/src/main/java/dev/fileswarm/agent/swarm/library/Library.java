@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Maps each content to its {@link Hold}s, and announces what they hold together. Thread-safe. The lock of the table is never held
+ * Maps each content to its {@link Provider}s, and announces what they hold together. Thread-safe. The lock of the table is never held
  * during a call to a source, so a source may call {@link #add} and {@link #remove} under its own lock.
  */
 public final class Library {
@@ -55,10 +55,10 @@ public final class Library {
     private final Object announcing = new Object();
 
     @GuardedBy("this")
-    private final Map<ContentId, Set<Hold>> byContent = new HashMap<>();
+    private final Map<ContentId, Set<Provider>> byContent = new HashMap<>();
 
     @GuardedBy("this")
-    private final Map<Hold.Reason, Set<Hold>> byReason = new HashMap<>();
+    private final Map<Provider.Reason, Set<Provider>> byReason = new HashMap<>();
 
     private final Map<Runnable, ContentId> watchers = new ConcurrentHashMap<>();
 
@@ -73,33 +73,33 @@ public final class Library {
         this.announcements = announcements;
     }
 
-    /** Adds a hold without announcing it. */
-    public synchronized void add(Hold hold) {
-        byContent.computeIfAbsent(hold.content(), _ -> new LinkedHashSet<>()).add(hold);
-        byReason.computeIfAbsent(hold.reason(), _ -> new LinkedHashSet<>()).add(hold);
+    /** Adds a provider without announcing it. */
+    public synchronized void add(Provider provider) {
+        byContent.computeIfAbsent(provider.content(), _ -> new LinkedHashSet<>()).add(provider);
+        byReason.computeIfAbsent(provider.reason(), _ -> new LinkedHashSet<>()).add(provider);
     }
 
-    /** Removes a hold without announcing that. */
-    public synchronized void remove(Hold hold) {
-        removeFrom(byContent, hold.content(), hold);
-        removeFrom(byReason, hold.reason(), hold);
+    /** Removes a provider without announcing that. */
+    public synchronized void remove(Provider provider) {
+        removeFrom(byContent, provider.content(), provider);
+        removeFrom(byReason, provider.reason(), provider);
     }
 
-    private static <K> void removeFrom(Map<K, Set<Hold>> table, K key, Hold hold) {
-        Set<Hold> holds = table.get(key);
-        if (holds != null && holds.remove(hold) && holds.isEmpty()) table.remove(key);
+    private static <K> void removeFrom(Map<K, Set<Provider>> table, K key, Provider provider) {
+        Set<Provider> providers = table.get(key);
+        if (providers != null && providers.remove(provider) && providers.isEmpty()) table.remove(key);
     }
 
-    /** Adds and announces a hold, which closing the result withdraws. */
-    public Registration serve(Hold hold) {
-        add(hold);
-        if (hold.isAnnounced()) announce(hold.content());
-        return () -> withdraw(hold);
+    /** Adds and announces a provider, which closing the result withdraws. */
+    public Registration serve(Provider provider) {
+        add(provider);
+        if (provider.isAnnounced()) announce(provider.content());
+        return () -> withdraw(provider);
     }
 
-    /** The same for several holds. */
-    public Registration serveAll(List<Hold> holds) {
-        List<Registration> served = holds.stream().map(this::serve).toList();
+    /** The same for several providers. */
+    public Registration serveAll(List<Provider> providers) {
+        List<Registration> served = providers.stream().map(this::serve).toList();
         return () -> served.forEach(Registration::close);
     }
 
@@ -108,7 +108,7 @@ public final class Library {
         return announcements.batch();
     }
 
-    /** Notes that a hold of the content is about to be added. Close the result once it has been, or has failed. */
+    /** Notes that a provider of the content is about to be added. Close the result once it has been, or has failed. */
     public Registration expect(ContentId content) {
         CountDownLatch isSettled = new CountDownLatch(1);
         expected.put(isSettled, content);
@@ -118,36 +118,37 @@ public final class Library {
         };
     }
 
-    /** Waits for the holds of the content that are {@linkplain #expect expected} now. */
+    /** Waits for the providers of the content that are {@linkplain #expect expected} now. */
     public void awaitExpected(ContentId content) throws InterruptedException {
         for (Map.Entry<CountDownLatch, ContentId> entry : expected.entrySet()) {
             if (entry.getValue().equals(content)) entry.getKey().await();
         }
     }
 
-    /** Removes a hold, and announces what is left of its content. */
-    public void withdraw(Hold hold) {
-        remove(hold);
-        if (hold.isAnnounced()) announce(hold.content());
+    /** Removes a provider, and announces what is left of its content. */
+    public void withdraw(Provider provider) {
+        remove(provider);
+        if (provider.isAnnounced()) announce(provider.content());
     }
 
-    /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such holds as one source. */
+    /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such providers as one source. */
     public Optional<ContentSource> find(ContentId content, Scope scope) {
-        return combine(content, hold -> hold.scope().supplies(scope));
+        return combine(content, provider -> provider.scope().supplies(scope));
     }
 
     /** Like {@link #find}, without the copies of {@linkplain #withhold withheld} artifacts. */
     public Optional<ContentSource> findForPeer(ContentId content, Scope scope) {
-        return combine(content, hold -> hold.reason() != Hold.Reason.FILES && isForPeers(hold, scope));
+        return combine(content, provider -> provider.reason() != Provider.Reason.FILES && isForPeers(provider, scope));
     }
 
-    private boolean isForPeers(Hold hold, Scope scope) {
-        return hold.scope().supplies(scope) && (hold.artifact() == null || !withheld.contains(hold.artifact()));
+    private boolean isForPeers(Provider provider, Scope scope) {
+        return provider.scope().supplies(scope)
+                && (provider.artifact() == null || !withheld.contains(provider.artifact()));
     }
 
     /** Finds files of an artifact by id, for this machine's own use. */
     public FileSource filesOf(ArtifactId artifact, Scope scope) {
-        ContentId id = FileHold.idOf(artifact, scope);
+        ContentId id = FileProvider.idOf(artifact, scope);
         return file -> fileSources(id, _ -> true).stream()
                 .flatMap(source -> source.find(file).stream())
                 .findFirst();
@@ -155,14 +156,14 @@ public final class Library {
 
     /** The sources of the files that are held under an artifact's id, if a peer in the scope may read them. */
     List<FileSource> filesForPeer(ContentId artifact, Scope scope) {
-        return fileSources(artifact, hold -> isForPeers(hold, scope));
+        return fileSources(artifact, provider -> isForPeers(provider, scope));
     }
 
     /** The newest come first, and buckets last. */
-    private synchronized List<FileSource> fileSources(ContentId artifact, Predicate<Hold> isIncluded) {
+    private synchronized List<FileSource> fileSources(ContentId artifact, Predicate<Provider> isIncluded) {
         List<FileSource> sources = new ArrayList<>();
-        for (Hold hold : byContent.getOrDefault(artifact, Set.of())) {
-            if (hold.source() instanceof FileHold files && isIncluded.test(hold))
+        for (Provider provider : byContent.getOrDefault(artifact, Set.of())) {
+            if (provider.source() instanceof FileProvider files && isIncluded.test(provider))
                 sources.add(files.source().isRemote() ? sources.size() : 0, files.source());
         }
         return sources;
@@ -176,22 +177,23 @@ public final class Library {
 
     /** The contents of this machine's finished copies of an artifact's versions. */
     public synchronized List<ContentId> contentsOf(ArtifactId artifact) {
-        List<Hold> holds = new ArrayList<>();
-        for (Hold.Reason reason : List.of(Hold.Reason.METADATA, Hold.Reason.TREE, Hold.Reason.SYNC, Hold.Reason.BUCKET))
-            holds.addAll(byReason.getOrDefault(reason, Set.of()));
-        return holds.stream()
-                .filter(hold -> artifact.equals(hold.artifact()))
-                .map(Hold::content)
+        List<Provider> providers = new ArrayList<>();
+        for (Provider.Reason reason :
+                List.of(Provider.Reason.METADATA, Provider.Reason.TREE, Provider.Reason.SYNC, Provider.Reason.BUCKET))
+            providers.addAll(byReason.getOrDefault(reason, Set.of()));
+        return providers.stream()
+                .filter(provider -> artifact.equals(provider.artifact()))
+                .map(Provider::content)
                 .toList();
     }
 
-    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Hold> isIncluded) {
+    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Provider> isIncluded) {
         List<ContentSource> sources = new ArrayList<>();
         List<ContentSource> remote = new ArrayList<>();
-        for (Hold hold : byContent.getOrDefault(content, Set.of())) {
-            if (!isIncluded.test(hold)) continue;
-            if (hold.reason() == Hold.Reason.FILE) return Optional.of(hold.source());
-            (hold.reason() == Hold.Reason.BUCKET ? remote : sources).add(hold.source());
+        for (Provider provider : byContent.getOrDefault(content, Set.of())) {
+            if (!isIncluded.test(provider)) continue;
+            if (provider.reason() == Provider.Reason.FILE) return Optional.of(provider.source());
+            (provider.reason() == Provider.Reason.BUCKET ? remote : sources).add(provider.source());
         }
         sources.addAll(remote);
         return sources.size() > 1
@@ -199,7 +201,7 @@ public final class Library {
                 : sources.stream().findFirst();
     }
 
-    /** Returns the chunks that all holds have together. */
+    /** Returns the chunks that all providers have together. */
     public ChunkSet heldInAnyScope(ContentId content) {
         return chunksOf(content, combine(content, _ -> true));
     }
@@ -214,20 +216,20 @@ public final class Library {
                 .orElseGet(() -> ChunkSet.none(content.layout().chunkCount()));
     }
 
-    /** Returns the holds of a content that a reader in the scope may read, in the order in which they were added. */
-    public synchronized List<Hold> holds(ContentId content, Scope scope) {
+    /** Returns the providers of a content that a reader in the scope may read, in the order in which they were added. */
+    public synchronized List<Provider> providers(ContentId content, Scope scope) {
         return readable(byContent.getOrDefault(content, Set.of()), scope).toList();
     }
 
     /** Returns the sources held for a reason that a reader in the scope may read, in the order in which they were added. */
-    public synchronized <S extends ContentSource> List<S> sources(Hold.Reason reason, Class<S> type, Scope scope) {
+    public synchronized <S extends ContentSource> List<S> sources(Provider.Reason reason, Class<S> type, Scope scope) {
         return readable(byReason.getOrDefault(reason, Set.of()), scope)
-                .map(hold -> type.cast(hold.source()))
+                .map(provider -> type.cast(provider.source()))
                 .toList();
     }
 
-    private static Stream<Hold> readable(Set<Hold> holds, Scope scope) {
-        return holds.stream().filter(hold -> hold.scope().supplies(scope));
+    private static Stream<Provider> readable(Set<Provider> providers, Scope scope) {
+        return providers.stream().filter(provider -> provider.scope().supplies(scope));
     }
 
     /** Announces which chunks of a content are held. An empty content is announced only as a file. */
@@ -235,14 +237,15 @@ public final class Library {
         synchronized (announcing) {
             ChunkSet held = heldInAnyScope(content);
             if (!held.isEmpty()
-                    || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
+                    || providers(content, Scope.PUBLIC).stream()
+                            .anyMatch(provider -> provider.reason() == Provider.Reason.FILE))
                 announcements.held(content, announced(content, held));
             else announcements.gone(content);
         }
         tellWatchers(content);
     }
 
-    /** Announces how far a download is, together with the other holds of its content. */
+    /** Announces how far a download is, together with the other providers of its content. */
     public void announceProgress(ContentId content, ChunkSet downloaded) {
         ChunkSet held = downloaded.copy();
         held.addAll(heldInAnyScope(content));
@@ -274,7 +277,7 @@ public final class Library {
         return () -> watchers.remove(onChange);
     }
 
-    /** Tells the watchers of a content that a hold has become readable, which is no news to other machines. */
+    /** Tells the watchers of a content that a provider has become readable, which is no news to other machines. */
     public void tellWatchers(ContentId content) {
         watchers.forEach((watcher, watched) -> {
             if (watched.equals(content)) watcher.run();

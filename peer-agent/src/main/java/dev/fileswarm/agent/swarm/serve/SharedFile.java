@@ -7,7 +7,7 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.swarm.library.FileCheck;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -53,8 +53,8 @@ final class SharedFile implements ContentSource {
         return entry;
     }
 
-    Hold hold() {
-        return new Hold(this, Hold.Reason.FILE, Scope.PUBLIC);
+    Provider provider() {
+        return new Provider(this, Provider.Reason.FILE, Scope.PUBLIC);
     }
 
     @Override

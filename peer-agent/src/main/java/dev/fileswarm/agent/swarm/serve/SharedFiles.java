@@ -83,9 +83,9 @@ public final class SharedFiles implements AutoCloseable {
     /** Returns the file that had the path until now. */
     private Optional<SharedFile> hold(SharedEntry entry) {
         SharedFile file = new SharedFile(entry, () -> manifestOf(entry), openFiles, this::foundChanged, doubted);
-        library.add(file.hold());
+        library.add(file.provider());
         Optional<SharedFile> former = Optional.ofNullable(byPath.put(entry.path(), file));
-        former.ifPresent(replaced -> library.remove(replaced.hold()));
+        former.ifPresent(replaced -> library.remove(replaced.provider()));
         return former;
     }
 
@@ -238,7 +238,7 @@ public final class SharedFiles implements AutoCloseable {
         synchronized (changeLock) {
             withdrawn = reason == Reason.DELETED ? away.add(path) : catalogue.unshare(path);
             SharedFile file = byPath.remove(path);
-            if (file != null) library.remove(file.hold());
+            if (file != null) library.remove(file.provider());
             if (reason == Reason.WITHDRAWN) {
                 withdrawn.ifPresent(entry -> withdrawnByHand.put(path, entry.stamp()));
             }
@@ -265,7 +265,7 @@ public final class SharedFiles implements AutoCloseable {
             for (SharedEntry entry : entries) {
                 away.known(entry);
                 SharedFile file = byPath.remove(entry.path());
-                if (file != null) library.remove(file.hold());
+                if (file != null) library.remove(file.provider());
             }
         }
         for (SharedEntry entry : entries) {
@@ -379,8 +379,9 @@ public final class SharedFiles implements AutoCloseable {
 
     /** The files that are shared with this content, in the order in which they came. */
     public List<SharedEntry> sharedAs(ContentId content) {
-        return library.holds(content, Scope.PUBLIC).stream()
-                .flatMap(hold -> hold.source() instanceof SharedFile file ? Stream.of(file.entry()) : Stream.empty())
+        return library.providers(content, Scope.PUBLIC).stream()
+                .flatMap(provider ->
+                        provider.source() instanceof SharedFile file ? Stream.of(file.entry()) : Stream.empty())
                 .toList();
     }
 

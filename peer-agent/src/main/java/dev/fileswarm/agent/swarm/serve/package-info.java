@@ -1,5 +1,5 @@
 /**
- * Offered and downloaded files as holds of the library, and the watching of shared folders. Start reading at {@code SharedFiles}.
+ * Offered and downloaded files as providers of the library, and the watching of shared folders. Start reading at {@code SharedFiles}.
  *
  * <p>Knows no socket and no tracker.
  */

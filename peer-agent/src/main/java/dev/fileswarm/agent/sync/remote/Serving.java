@@ -6,11 +6,11 @@ import dev.fileswarm.agent.download.transfer.Transfers;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.swarm.library.FileHashes;
-import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.FileSource;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.Marker;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.signing.Scope;
@@ -51,7 +51,9 @@ public final class Serving implements AutoCloseable {
         if (fetch != null && next.equals(origin)) return fetch;
         if (origin == null || !origin.scope().equals(scope)) {
             held.close();
-            held = transfers.library().serve(new FileHold(files, artifact, scope, /* isAnnounced= */ true).hold());
+            held = transfers
+                    .library()
+                    .serve(new FileProvider(files, artifact, scope, /* isAnnounced= */ true).provider());
         }
         if (fetch != null) fetch.close();
         origin = next;
@@ -66,7 +68,8 @@ public final class Serving implements AutoCloseable {
             mark.close();
             mark = transfers
                     .library()
-                    .serve(new Hold(new Marker.OfVersion(version.body()), Hold.Reason.SYNC, version.scope(), artifact));
+                    .serve(new Provider(
+                            new Marker.OfVersion(version.body()), Provider.Reason.SYNC, version.scope(), artifact));
             marked = version.body();
         }
     }

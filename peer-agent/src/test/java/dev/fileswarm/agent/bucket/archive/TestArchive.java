@@ -7,9 +7,9 @@ import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.Reference;
@@ -62,7 +62,7 @@ final class TestArchive implements AutoCloseable {
     boolean archive(TestVersion version) throws AgentException, IOException, InterruptedException {
         bucket.refresh();
         if (has(version)) return true;
-        try (var _ = library.serve(new Hold(version.body(), Hold.Reason.TREE, Scope.PUBLIC))) {
+        try (var _ = library.serve(new Provider(version.body(), Provider.Reason.TREE, Scope.PUBLIC))) {
             bucket.upload(version.signed(), null, version.index(), Optional.empty(), List.of(), _ -> {});
         }
         return has(version);

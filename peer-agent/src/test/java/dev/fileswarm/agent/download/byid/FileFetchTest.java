@@ -15,7 +15,7 @@ import dev.fileswarm.agent.swarm.download.engine.LoopbackPeer;
 import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
 import dev.fileswarm.agent.swarm.download.engine.Source;
 import dev.fileswarm.agent.swarm.library.FileHashes;
-import dev.fileswarm.agent.swarm.library.FileHold;
+import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.FileSource;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
@@ -198,7 +198,7 @@ class FileFetchTest {
 
     private void hold(String name, ArtifactId artifact, FileSource files) throws IOException {
         Library library = new Library(new NoAnnouncements());
-        library.add(new FileHold(files, artifact, Scope.PUBLIC, true).hold());
+        library.add(new FileProvider(files, artifact, Scope.PUBLIC, true).provider());
         holders.add(open(new LoopbackPeer(name, new PeerSources(library, open(new FileHashes(folder.resolve(name))))))
                 .source());
     }

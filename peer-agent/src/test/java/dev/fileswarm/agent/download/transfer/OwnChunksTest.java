@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -28,11 +28,11 @@ class OwnChunksTest {
         try (PartFile ending = partWith("ending", 0);
                 PartFile staying = partWith("staying", 1);
                 PartFile part = partWith("new")) {
-            library.add(Hold.of(ending));
-            library.add(Hold.of(staying));
+            library.add(Provider.of(ending));
+            library.add(Provider.of(staying));
             ChunkSet all = ChunkSet.all(content.id().layout().chunkCount());
 
-            new OwnChunks(library, part, all, new DownloadTarget.InPlace()).copy(_ -> library.remove(Hold.of(ending)));
+            new OwnChunks(library, part, all, new DownloadTarget.InPlace()).copy(_ -> library.remove(Provider.of(ending)));
 
             assertThat(part.held().indexes()).containsExactly(1);
         }

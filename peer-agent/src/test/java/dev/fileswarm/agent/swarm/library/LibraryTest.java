@@ -55,11 +55,11 @@ class LibraryTest {
     Path folder;
 
     @Test
-    void holds_of_one_content_are_announced_and_read_together() throws Exception {
+    void providers_of_one_content_are_announced_and_read_together() throws Exception {
         try (PartFile one = partWith("one", FIRST);
                 PartFile other = partWith("other", SECOND)) {
-            Library.Registration first = library.serve(Hold.of(one));
-            Library.Registration second = library.serve(Hold.of(other));
+            Library.Registration first = library.serve(Provider.of(one));
+            Library.Registration second = library.serve(Provider.of(other));
             BlockRun run = new BlockRun(SECOND, 0, 1);
             ByteBuffer read = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
 
@@ -75,21 +75,21 @@ class LibraryTest {
     }
 
     @Test
-    void every_lookup_hides_the_holds_of_other_scopes() throws Exception {
+    void every_lookup_hides_the_providers_of_other_scopes() throws Exception {
         Scope readers = new Scope("a".repeat(32));
         try (PartFile one = partWith("one", FIRST);
                 PartFile other = partWith("other", SECOND)) {
-            Hold open = Hold.of(one);
-            Hold secret = new Hold(Hold.of(other).source(), Hold.Reason.DOWNLOAD, readers);
+            Provider open = Provider.of(one);
+            Provider secret = new Provider(Provider.of(other).source(), Provider.Reason.DOWNLOAD, readers);
             library.add(open);
             library.add(secret);
 
-            assertThat(library.holds(content.id(), readers)).containsExactly(open, secret);
-            assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, readers))
+            assertThat(library.providers(content.id(), readers)).containsExactly(open, secret);
+            assertThat(library.sources(Provider.Reason.DOWNLOAD, ContentSource.class, readers))
                     .containsExactly(open.source(), secret.source());
             for (Scope outsiders : List.of(Scope.PUBLIC, new Scope("b".repeat(32)))) {
-                assertThat(library.holds(content.id(), outsiders)).containsExactly(open);
-                assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, outsiders))
+                assertThat(library.providers(content.id(), outsiders)).containsExactly(open);
+                assertThat(library.sources(Provider.Reason.DOWNLOAD, ContentSource.class, outsiders))
                         .containsExactly(open.source());
                 assertThat(library.find(content.id(), outsiders)).contains(open.source());
             }

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
@@ -19,7 +19,8 @@ public final class Heard implements SharedFilesListener, Library.Announcements {
 
     /** Opens the shared files of a catalogue in the library, in place of those opened before. */
     public SharedFiles open(Catalogue catalogue) {
-        library.sources(Hold.Reason.FILE, SharedFile.class, Scope.PUBLIC).forEach(file -> library.remove(file.hold()));
+        library.sources(Provider.Reason.FILE, SharedFile.class, Scope.PUBLIC)
+                .forEach(file -> library.remove(file.provider()));
         files = new SharedFiles(catalogue, library, this);
         return files;
     }

@@ -17,7 +17,7 @@ import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnDisk;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -523,7 +523,7 @@ class SharedFilesTest {
         Path target = Files.createDirectory(folder.resolve("in"));
         try (PartFile part = PartFile.open(target, "fetched.mkv", content.id())) {
             part.manifest(content.manifest());
-            heard.library.add(Hold.of(part));
+            heard.library.add(Provider.of(part));
             ContentSource source = find(content.id());
             assertThat(source.held().isEmpty()).isTrue();
             part.accept(content.wholeOf(SECOND), content.slice(content.wholeOf(SECOND)));
@@ -536,7 +536,7 @@ class SharedFilesTest {
             part.accept(content.wholeOf(FIRST), content.slice(content.wholeOf(FIRST)));
             part.finish(false);
             sharedFiles.add(part, "fetched.mkv");
-            heard.library.remove(Hold.of(part));
+            heard.library.remove(Provider.of(part));
         }
         requireServes(find(content.id()));
         assertThat(heard.take())
@@ -550,8 +550,8 @@ class SharedFilesTest {
     @Test
     void a_download_that_is_given_up_is_gone() throws Exception {
         try (PartFile part = PartFile.open(folder, "fetched.mkv", content.id())) {
-            heard.library.add(Hold.of(part));
-            heard.library.withdraw(Hold.of(part));
+            heard.library.add(Provider.of(part));
+            heard.library.withdraw(Provider.of(part));
         }
         assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
         assertThat(heard.take()).containsExactly("gone " + content.id().shortForm());

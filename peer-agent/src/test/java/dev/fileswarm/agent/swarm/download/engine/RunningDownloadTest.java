@@ -7,7 +7,7 @@ import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.transfer.LoggedWarnings;
 import dev.fileswarm.agent.peer.transfer.TransportChoice;
-import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -172,7 +172,7 @@ class RunningDownloadTest {
 
     /** A download whose owner serves what it has and tells of each chunk. */
     private static RunningDownload startMember(LoopbackPeer self, PartFile part, LoopbackPeer... sources) {
-        self.share(Hold.of(part).source());
+        self.share(Provider.of(part).source());
         DownloadListener teller = new DownloadListener() {
             @Override
             public void verified(ChunkIndex chunk) {

@@ -12,7 +12,7 @@ import dev.fileswarm.protocol.signing.Scope;
  *
  * @param isAnnounced false for the copy of a version with a body, which other machines find by its index
  */
-public record FileHold(FileSource source, ArtifactId artifact, Scope scope, boolean isAnnounced) implements Marker {
+public record FileProvider(FileSource source, ArtifactId artifact, Scope scope, boolean isAnnounced) implements Marker {
     /** The id under which the files of an artifact are announced and requested. It cannot be guessed for a private artifact. */
     public static ContentId idOf(ArtifactId artifact, Scope scope) {
         return new ContentId(
@@ -20,8 +20,8 @@ public record FileHold(FileSource source, ArtifactId artifact, Scope scope, bool
                 ChunkLayout.standard(1));
     }
 
-    public Hold hold() {
-        return new Hold(this, Hold.Reason.FILES, scope, artifact);
+    public Provider provider() {
+        return new Provider(this, Provider.Reason.FILES, scope, artifact);
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param artifact for the parts of a finished copy of a version; otherwise null
  */
-public record Hold(
+public record Provider(
         ContentSource source,
         Reason reason,
         Scope scope,
@@ -38,16 +38,16 @@ public record Hold(
         BUCKET
     }
 
-    public Hold(ContentSource source, Reason reason, Scope scope) {
+    public Provider(ContentSource source, Reason reason, Scope scope) {
         this(source, reason, scope, null);
     }
 
-    public Hold in(ArtifactId artifact) {
-        return new Hold(source, reason, scope, artifact);
+    public Provider in(ArtifactId artifact) {
+        return new Provider(source, reason, scope, artifact);
     }
 
-    public static Hold of(PartFile unfinished) {
-        return new Hold(new PartFileSource(unfinished), Reason.DOWNLOAD, unfinished.scope());
+    public static Provider of(PartFile unfinished) {
+        return new Provider(new PartFileSource(unfinished), Reason.DOWNLOAD, unfinished.scope());
     }
 
     public ContentId content() {
@@ -55,6 +55,6 @@ public record Hold(
     }
 
     boolean isAnnounced() {
-        return !(source instanceof FileHold files) || files.isAnnounced();
+        return !(source instanceof FileProvider files) || files.isAnnounced();
     }
 }
