@@ -14,7 +14,7 @@ import dev.fileswarm.agent.fleet.subscription.folder.FolderSweeper;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
-import dev.fileswarm.agent.fleet.subscription.folder.VersionHolds;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionsInUse;
 import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -96,7 +96,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
         this.buckets = trees.buckets();
         this.known = new KnownFolders(home, SubscriptionList.wasSaved(home), folders.recreatesFolders());
         this.folders = folders;
-        VersionHolds holds = new VersionHolds(Clock.system(), folders.retentionGrace());
+        VersionsInUse inUse = new VersionsInUse(Clock.system(), folders.retentionGrace());
         Semaphore changes = new Semaphore(0);
         this.followers = new Followers(new FolderWorker.Context(
                 trees,
@@ -105,7 +105,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
                 known,
                 new Semaphore(MAX_DOWNLOADS, /* fair= */ true),
                 Clock.system(),
-                holds,
+                inUse,
                 notices,
                 () -> {
                     changes.release();
@@ -120,7 +120,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
                 folders,
                 () -> list.all(),
                 trees,
-                holds,
+                inUse,
                 notices,
                 () -> followers.all().forEach(FolderWorker::reconsider));
         WorkBudget.Job sweeping = trees.work().newJob();

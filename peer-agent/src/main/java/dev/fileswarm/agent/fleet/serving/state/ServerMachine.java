@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Preparing     backs off, and sees that the checks fail        Launching; Stopping if one passes
  * AwaitingPort  waits for a port of the former server           Launching
  * Launching     starts the server                               Running; Stopping if it cannot
- * Running       checks the server                               Exited; Draining, Stopping or Holding for a switch
+ * Running       checks the server                               Exited; Draining, Stopping or Standby for a switch
  * Exited        waits to see whether the supervisor stops too   Stopping
  * Draining      fails readiness for load balancers              Stopping
- * Holding       leaves the server alone while the link moves    InHook; Running if the link stays
+ * Standby       leaves the server alone while the link moves    InHook; Running if the link stays
  * InHook        runs the hook, which reloads the server         Verifying; Draining if it fails
  * Verifying     checks the reloaded server                      Running; Draining if it fails
  * </pre>
@@ -116,8 +116,8 @@ public final class ServerMachine {
             case ServerPhase.Draining _ when result instanceof ServerEvent.Done -> stop();
             case ServerPhase.InHook hook
             when result instanceof ServerEvent.HookEnded ended -> afterHook(ended.problem(), hook.isUndone());
-            case ServerPhase.InHook _ when result instanceof ServerEvent.HookCancelled -> hold();
-            case ServerPhase.Holding _ -> {} // the last check may have seen either version
+            case ServerPhase.InHook _ when result instanceof ServerEvent.HookCancelled -> standBy();
+            case ServerPhase.Standby _ -> {} // the last check may have seen either version
             default -> throw new IllegalStateException(phase + " cannot end with " + result);
         }
     }
@@ -125,9 +125,9 @@ public final class ServerMachine {
     // Requests
 
     private void serve(ActivatedVersion version, boolean wasAbandoned) {
-        boolean isHeld = phase instanceof ServerPhase.Holding;
-        if (!options.monitorsHealth() || (served != null && !isHeld)) return;
-        if (isHeld && isServing(version.number())) {
+        boolean isOnStandby = phase instanceof ServerPhase.Standby;
+        if (!options.monitorsHealth() || (served != null && !isOnStandby)) return;
+        if (isOnStandby && isServing(version.number())) {
             publish(rules().health());
             watch(new ServerPhase.Running(null), Duration.ZERO);
         } else if (wasAbandoned) {
@@ -160,7 +160,7 @@ public final class ServerMachine {
         }
         publish(next == null ? null : Health.starting(next));
         if (options.onUpdate() != null && next != null && state().isReady()) {
-            phase = new ServerPhase.Holding();
+            phase = new ServerPhase.Standby();
             reply(Verdict.NONE);
         } else {
             drainAndStop();
@@ -171,7 +171,7 @@ public final class ServerMachine {
     private void enter(Hook.Run run) {
         if (runsOn(run.version().number())) {
             reply(state().isReady() ? Verdict.ACCEPTED : Verdict.NONE);
-        } else if (options.onUpdate() != null && (!hasServer() || phase instanceof ServerPhase.Holding)) {
+        } else if (options.onUpdate() != null && (!hasServer() || phase instanceof ServerPhase.Standby)) {
             served = null;
             begin(new ServerPhase.InHook(/* isUndone= */ false), new ServerAction.RunHook(run));
         } else {
@@ -184,7 +184,7 @@ public final class ServerMachine {
         switch (phase) {
             case ServerPhase.InHook _ -> phase = new ServerPhase.InHook(/* isUndone= */ true);
             case ServerPhase.Verifying _ -> {
-                hold();
+                standBy();
                 reply(UNDONE);
             }
             default -> reject(UNDONE);
@@ -200,7 +200,7 @@ public final class ServerMachine {
     // Switching
 
     private void afterHook(@Nullable String problem, boolean isUndone) {
-        hold();
+        standBy();
         if (problem != null && hasServer() && !isUndone) {
             restartInstead("the hook " + problem);
         } else if (problem != null) {
@@ -217,9 +217,9 @@ public final class ServerMachine {
     }
 
     /** After a hook, the server may have either version loaded. */
-    private void hold() {
+    private void standBy() {
         served = null;
-        phase = hasServer() ? new ServerPhase.Holding() : new ServerPhase.Idle();
+        phase = hasServer() ? new ServerPhase.Standby() : new ServerPhase.Idle();
     }
 
     private void afterExitInReload(Failure failure) {
@@ -412,7 +412,7 @@ public final class ServerMachine {
 
     /** Whether a switch to this version has nothing to do. */
     private boolean runsOn(@Nullable Long number) {
-        return hasServer() && isServing(number) && !(phase instanceof ServerPhase.Holding);
+        return hasServer() && isServing(number) && !(phase instanceof ServerPhase.Standby);
     }
 
     private ActivatedVersion version() {

@@ -22,7 +22,7 @@ public sealed interface ServerPhase {
 
     record Draining() implements ServerPhase {}
 
-    record Holding() implements ServerPhase {}
+    record Standby() implements ServerPhase {}
 
     record InHook(boolean isUndone) implements ServerPhase {}
 

@@ -29,7 +29,7 @@ public record ServerState(
     public boolean isReady() {
         return options.server() != null
                 && switch (phase) {
-                    case ServerPhase.Holding _, ServerPhase.InHook _, ServerPhase.Verifying _ -> true;
+                    case ServerPhase.Standby _, ServerPhase.InHook _, ServerPhase.Verifying _ -> true;
                     default -> isAnswering();
                 };
     }

@@ -24,7 +24,7 @@ public final class FolderSweeper {
     private final FolderSettings settings;
     private final Supplier<List<Subscription>> subscriptions;
     private final TreeAccess trees;
-    private final VersionHolds holds;
+    private final VersionsInUse inUse;
     private final Consumer<Advice> notices;
     private final Runnable onDeleted;
 
@@ -34,13 +34,13 @@ public final class FolderSweeper {
             FolderSettings settings,
             Supplier<List<Subscription>> subscriptions,
             TreeAccess trees,
-            VersionHolds holds,
+            VersionsInUse inUse,
             Consumer<Advice> notices,
             Runnable onDeleted) {
         this.settings = settings;
         this.subscriptions = subscriptions;
         this.trees = trees;
-        this.holds = holds;
+        this.inUse = inUse;
         this.notices = notices;
         this.onDeleted = onDeleted;
     }
@@ -79,7 +79,7 @@ public final class FolderSweeper {
             for (FolderRecord.Version version : folder.state().versions()) {
                 Path path = folder.folderOf(version.number());
                 locks.add(FolderLock.tryExclusive(path));
-                holds.observe(path, locks.getLast()).ifPresent(uses::add);
+                inUse.observe(path, locks.getLast()).ifPresent(uses::add);
                 if (version.condition() == FolderRecord.Condition.COMPLETE)
                     usage.useOf(path).reasonToKeep().ifPresent(uses::add);
             }

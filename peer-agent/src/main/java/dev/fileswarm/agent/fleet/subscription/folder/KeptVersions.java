@@ -62,14 +62,14 @@ public final class KeptVersions {
             SubscribedFolder folder,
             Subscription subscription,
             VersionStore store,
-            VersionHolds holds,
+            VersionsInUse inUse,
             Activity activity,
             Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
         this.retention = new Retention(
-                folder, subscription.archive() ? 0 : subscription.storage().keep(), store, holds);
+                folder, subscription.archive() ? 0 : subscription.storage().keep(), store, inUse);
         this.activity = activity;
         this.notices = notices;
     }

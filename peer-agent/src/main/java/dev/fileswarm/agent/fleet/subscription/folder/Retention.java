@@ -25,14 +25,14 @@ public final class Retention {
     private final SubscribedFolder folder;
     private final int keep;
     private final VersionStore store;
-    private final VersionHolds holds;
+    private final VersionsInUse inUse;
     private final AttachPoint point;
 
-    Retention(SubscribedFolder folder, int keep, VersionStore store, VersionHolds holds) {
+    Retention(SubscribedFolder folder, int keep, VersionStore store, VersionsInUse inUse) {
         this.folder = folder;
         this.keep = keep;
         this.store = store;
-        this.holds = holds;
+        this.inUse = inUse;
         this.point = new AttachPoint(folder.path());
     }
 
@@ -81,7 +81,7 @@ public final class Retention {
     /** The grace period of a version also runs while it is not surplus. */
     private void observe(Path version) {
         try (FolderLock lock = FolderLock.tryExclusive(version)) {
-            holds.observe(version, lock);
+            inUse.observe(version, lock);
         }
     }
 
@@ -92,8 +92,8 @@ public final class Retention {
                 version.condition() == Condition.COMPLETE ? usage.useOf(path).reasonToKeep() : Optional.empty();
         Optional<String> reason;
         try (FolderLock lock = FolderLock.tryExclusive(path)) {
-            Optional<String> hold = holds.observe(path, lock);
-            if (use.isEmpty()) use = hold;
+            Optional<String> lockedUse = inUse.observe(path, lock);
+            if (use.isEmpty()) use = lockedUse;
             reason = use.isPresent() ? use : remove(version);
         } catch (IOException e) {
             reason = Optional.of("it cannot be removed: " + Reasons.of(e).text());

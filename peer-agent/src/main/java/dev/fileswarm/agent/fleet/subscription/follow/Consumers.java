@@ -8,7 +8,7 @@ import dev.fileswarm.agent.fleet.attach.server.RosterFile;
 import dev.fileswarm.agent.fleet.subscription.folder.Activity;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
-import dev.fileswarm.agent.fleet.subscription.folder.VersionHolds;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionsInUse;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
@@ -32,7 +32,7 @@ final class Consumers implements AutoCloseable {
     private final Reference reference;
     private final Activity activity;
     private final Consumer<ConsumerView> listener;
-    private final VersionHolds holds;
+    private final VersionsInUse inUse;
     private final AttachPoint point;
     private final Roster roster;
 
@@ -55,13 +55,13 @@ final class Consumers implements AutoCloseable {
         this.reference = reference;
         this.activity = activity;
         this.listener = listener;
-        this.holds = context.holds();
+        this.inUse = context.inUse();
         this.point = new AttachPoint(subscription.folderOf(reference.name()));
         this.roster = new Roster(
                 context.clock(),
                 subscription.workload().timeoutSeconds(),
-                holds.grace(),
-                version -> holds.markHeld(point.folderOf(version)));
+                inUse.grace(),
+                version -> inUse.markInUse(point.folderOf(version)));
         this.rosterFile = new RosterFile(point.folder().resolve(SubscribedFolder.OWN_FOLDER, "consumers"));
         if (isAttachable) recall();
     }
@@ -87,7 +87,7 @@ final class Consumers implements AutoCloseable {
         close();
         // A consumer may have come and been killed while no agent was listening.
         for (FolderRecord.Version version : folder.state().versions()) {
-            if (point.isOffered(version.number())) holds.markHeld(folder.folderOf(version.number()));
+            if (point.isOffered(version.number())) inUse.markInUse(folder.folderOf(version.number()));
         }
         synchronized (this) {
             if (point.live().isPresent() || !shown.isEmpty()) roster.expect(rosterFile.read());

@@ -12,8 +12,8 @@ import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
-import dev.fileswarm.agent.fleet.subscription.folder.VersionHolds;
 import dev.fileswarm.agent.fleet.subscription.folder.VersionStore;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionsInUse;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
@@ -59,7 +59,7 @@ public abstract class FolderWorker {
             KnownFolders known,
             Semaphore downloadSlots,
             Clock clock,
-            VersionHolds holds,
+            VersionsInUse inUse,
             Consumer<Advice> notices,
             Runnable onChange) {}
 
@@ -212,7 +212,7 @@ public abstract class FolderWorker {
                         context.artifacts().lookup(),
                         contents,
                         inventory),
-                context.holds(),
+                context.inUse(),
                 activity,
                 context.notices());
     }

@@ -11,19 +11,19 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class VersionHoldsTest {
+class VersionsInUseTest {
     private static final Duration GRACE = Duration.ofMinutes(10);
 
     @TempDir
     Path version;
 
     private final HandSetClock clock = new HandSetClock();
-    private final VersionHolds holds = new VersionHolds(clock, GRACE);
+    private final VersionsInUse inUse = new VersionsInUse(clock, GRACE);
 
     private boolean staysAfter(Duration time) {
         clock.advance(time);
         try (FolderLock lock = FolderLock.tryExclusive(version)) {
-            return holds.observe(version, lock).isPresent();
+            return inUse.observe(version, lock).isPresent();
         }
     }
 
@@ -41,9 +41,9 @@ class VersionHoldsTest {
 
     @Test
     void a_consumer_between_two_checks_restarts_the_grace() {
-        holds.markHeld(version);
+        inUse.markInUse(version);
         assertThat(staysAfter(Duration.ZERO)).isTrue();
-        holds.markHeld(version);
+        inUse.markInUse(version);
         assertThat(staysAfter(GRACE)).isTrue();
         assertThat(staysAfter(GRACE)).isFalse();
     }

@@ -16,17 +16,17 @@ import java.util.Set;
  * Remembers which versions other processes have locked. Such a version stays for a grace period after it is first seen unlocked,
  * because a sidecar can be killed while its server runs on. Thread-safe.
  */
-public final class VersionHolds {
+public final class VersionsInUse {
     private final Clock clock;
     private final Duration grace;
 
     @GuardedBy("this")
-    private final Set<Path> held = new HashSet<>();
+    private final Set<Path> locked = new HashSet<>();
 
     @GuardedBy("this")
     private final Map<Path, Long> releaseNanos = new HashMap<>();
 
-    public VersionHolds(Clock clock, Duration grace) {
+    public VersionsInUse(Clock clock, Duration grace) {
         this.clock = clock;
         this.grace = grace;
     }
@@ -36,18 +36,18 @@ public final class VersionHolds {
     }
 
     /** Ignores a version that does not exist, since a consumer can name any. */
-    public synchronized void markHeld(Path version) {
-        if (Files.isDirectory(version)) held.add(version);
+    public synchronized void markInUse(Path version) {
+        if (Files.isDirectory(version)) locked.add(version);
     }
 
     /** Records the result of an attempt to lock a version exclusively, and returns why it must stay. */
     synchronized Optional<String> observe(Path version, FolderLock lock) {
         if (lock.state() == FolderLock.State.BUSY) {
-            held.add(version);
+            locked.add(version);
             return Optional.of("a process has attached or locked it");
         }
         long nowNanos = clock.nanos();
-        if (held.remove(version)) releaseNanos.put(version, nowNanos);
+        if (locked.remove(version)) releaseNanos.put(version, nowNanos);
         releaseNanos.values().removeIf(released -> nowNanos - released >= grace.toNanos());
         return releaseNanos.containsKey(version)
                 ? Optional.of("it may have been in use within the last " + grace.toSeconds() + " s (retention-grace)")
