@@ -67,7 +67,7 @@ class DurableWritesArchitectureTest {
                         entry("Journal", "appends lines, and syncs them before it relies on them"),
                         entry("AttachPoint StateFile VersionMetadata", "fill a file that they then rename"),
                         entry(
-                                "ContentFolder Part RangeJournal",
+                                "ContentFolder PendingUpload RangeJournal",
                                 "keep resume data, which is checked before it is used"),
                         entry(
                                 "Allowance GuestLinkStore HistoryBudget IncomingFiles PushAdvice ServerPorts",

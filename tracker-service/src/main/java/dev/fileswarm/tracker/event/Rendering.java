@@ -17,32 +17,32 @@ import java.util.stream.Stream;
  * or hidden from, get their own.
  */
 final class Rendering {
-    private final List<Part> parts = new ArrayList<>();
+    private final List<Item> items = new ArrayList<>();
     private final Set<TagId> changedRollouts = new LinkedHashSet<>();
     private final Set<PeerName> special = new HashSet<>();
     private final Map<Set<Topic>, List<Outgoing>> common = new HashMap<>();
 
     /** One event; readers differ in what they get of it. */
-    private sealed interface Part {
+    private sealed interface Item {
         /** To everybody but those it is hidden from; {@code topic} is null where it does not matter. */
-        record Public(Topic topic, String text, Set<PeerName> hiddenFrom) implements Part {}
+        record Public(Topic topic, String text, Set<PeerName> hiddenFrom) implements Item {}
 
         /** To those named, each with a text of its own. */
-        record Private(Topic topic, Map<PeerName, String> texts) implements Part {}
+        record Private(Topic topic, Map<PeerName, String> texts) implements Item {}
 
-        record Mail(Outgoing.Mail mail, Set<PeerName> receivers) implements Part {}
+        record Mail(Outgoing.Mail mail, Set<PeerName> receivers) implements Item {}
 
         /** @param session null for all of the name's */
-        record SignedOut(PeerName name, String session) implements Part {}
+        record SignedOut(PeerName name, String session) implements Item {}
     }
 
     void toAll(Topic topic, String text, Set<PeerName> hiddenFrom) {
-        parts.add(new Part.Public(topic, text, hiddenFrom));
+        items.add(new Item.Public(topic, text, hiddenFrom));
         special.addAll(hiddenFrom);
     }
 
     void toEach(Topic topic, Map<PeerName, String> texts) {
-        parts.add(new Part.Private(topic, texts));
+        items.add(new Item.Private(topic, texts));
         special.addAll(texts.keySet());
     }
 
@@ -51,12 +51,12 @@ final class Rendering {
     }
 
     void mail(Outgoing.Mail mail, Set<PeerName> receivers) {
-        parts.add(new Part.Mail(mail, receivers));
+        items.add(new Item.Mail(mail, receivers));
         special.addAll(receivers);
     }
 
     void signedOut(PeerName name, String session) {
-        parts.add(new Part.SignedOut(name, session));
+        items.add(new Item.SignedOut(name, session));
         special.add(name);
     }
 
@@ -77,22 +77,22 @@ final class Rendering {
         Set<Topic> topics = stream.topics();
         List<Outgoing> outgoing = new ArrayList<>();
         StringBuilder text = new StringBuilder();
-        for (Part part : parts) {
-            switch (part) {
-                case Part.Public all -> {
+        for (Item item : items) {
+            switch (item) {
+                case Item.Public all -> {
                     boolean wanted = all.topic() == null || topics.contains(all.topic());
                     if (wanted && !all.hiddenFrom().contains(reader)) text.append(all.text());
                 }
-                case Part.Private each -> {
+                case Item.Private each -> {
                     if (topics.contains(each.topic())) text.append(each.texts().getOrDefault(reader, ""));
                 }
-                case Part.Mail some -> {
+                case Item.Mail some -> {
                     if (topics.contains(Topic.MESSAGES) && some.receivers().contains(reader)) {
                         flush(text, outgoing);
                         outgoing.add(some.mail());
                     }
                 }
-                case Part.SignedOut out -> {
+                case Item.SignedOut out -> {
                     boolean same = out.session() == null
                             || session != null && out.session().equals(session.id());
                     if (out.name().equals(reader) && same) {

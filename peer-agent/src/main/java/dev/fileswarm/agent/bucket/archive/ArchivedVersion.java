@@ -94,13 +94,13 @@ public final class ArchivedVersion {
 
     /** Downloads the index to a file, and opens it. */
     public TreeIndex openIndex(Path file) throws AgentException, IOException, InterruptedException {
-        VersionRecord.Part part = record.parts().getFirst();
+        VersionRecord.Content archived = record.contents().getFirst();
         Files.deleteIfExists(file);
         try (SteadyFile out = SteadyFile.openOrCreate(file)) {
             TreeLimits.requireIndexSize(record.version().tree());
-            ObjectMap map = readMap(part);
+            ObjectMap map = readMap(archived);
             download(map, IntStream.range(0, map.count()), out::write);
-            if (!new StreamHasher().hash(file).equals(part.content())) throw wrongMap(part);
+            if (!new StreamHasher().hash(file).equals(archived.content())) throw wrongMap(archived);
             return TreeIndex.open(file);
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, version().reference());
@@ -115,7 +115,7 @@ public final class ArchivedVersion {
      */
     public long restoreFiles(TreeIndex index, PathFilter filter, Path root, LongConsumer progress)
             throws AgentException, IOException, InterruptedException {
-        VersionRecord.Part body = record.parts().getLast();
+        VersionRecord.Content body = record.contents().getLast();
         boolean fits = record.derived() == null
                 ? index.body().equals(body.content())
                 : index.body().layout().equals(body.content().layout());
@@ -179,9 +179,9 @@ public final class ArchivedVersion {
         }
     }
 
-    private ObjectMap readMap(VersionRecord.Part part) throws AgentException, IOException, InterruptedException {
-        StoredObject object = prefix.object(part.scope(), part.map());
-        return ObjectMap.read(part.content(), object, into -> download(object, (bytes, _) -> into.put(bytes)));
+    private ObjectMap readMap(VersionRecord.Content archived) throws AgentException, IOException, InterruptedException {
+        StoredObject object = prefix.object(archived.scope(), archived.map());
+        return ObjectMap.read(archived.content(), object, into -> download(object, (bytes, _) -> into.put(bytes)));
     }
 
     /** Leaves a note for the archive, whose listings cannot show wrong bytes. */
@@ -200,7 +200,7 @@ public final class ArchivedVersion {
         }
     }
 
-    private AgentException wrongMap(VersionRecord.Part part) {
-        return StoredObject.damaged(prefix.object(part.scope(), part.map()).path(), "import another version");
+    private AgentException wrongMap(VersionRecord.Content archived) {
+        return StoredObject.damaged(prefix.object(archived.scope(), archived.map()).path(), "import another version");
     }
 }

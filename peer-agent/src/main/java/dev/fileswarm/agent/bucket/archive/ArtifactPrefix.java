@@ -62,9 +62,10 @@ record ArtifactPrefix(ObjectStore store, BucketPath path) {
         return new StoredObject(path.resolve("objects/" + (scope.isPrivate() ? scope.id() : "public") + "/" + id), id);
     }
 
-    ObjectMap readMap(VersionRecord.Part part) throws AgentException, IOException, InterruptedException {
-        StoredObject stored = object(part.scope(), part.map());
-        return ObjectMap.read(part.content(), stored, into -> stored.download(store, (bytes, _) -> into.put(bytes)));
+    ObjectMap readMap(VersionRecord.Content archived) throws AgentException, IOException, InterruptedException {
+        StoredObject stored = object(archived.scope(), archived.map());
+        return ObjectMap.read(
+                archived.content(), stored, into -> stored.download(store, (bytes, _) -> into.put(bytes)));
     }
 
     void listObjects(ObjectVisitor visitor) throws AgentException, IOException, InterruptedException {

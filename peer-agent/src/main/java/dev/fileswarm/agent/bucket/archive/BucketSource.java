@@ -43,7 +43,7 @@ final class BucketSource implements ContentSource {
         T run() throws AgentException, IOException, InterruptedException;
     }
 
-    private final VersionRecord.Part part;
+    private final VersionRecord.Content archived;
     private final ChunkLayout layout;
     private final ArtifactPrefix prefix;
     private final ObjectCache cache;
@@ -63,19 +63,19 @@ final class BucketSource implements ContentSource {
     private volatile boolean isMapWrong;
 
     /** Holds nothing before the first {@link #audit}. */
-    BucketSource(VersionRecord.Part part, ArtifactPrefix prefix, ObjectCache cache, Listener listener) {
-        this.part = part;
-        this.layout = part.content().layout();
+    BucketSource(VersionRecord.Content archived, ArtifactPrefix prefix, ObjectCache cache, Listener listener) {
+        this.archived = archived;
+        this.layout = archived.content().layout();
         this.prefix = prefix;
         this.cache = cache;
         this.listener = listener;
-        this.mapObject = prefix.object(part.scope(), part.map());
+        this.mapObject = prefix.object(archived.scope(), archived.map());
         this.held = ChunkSet.none(layout.chunkCount());
         this.verified = held.copy();
     }
 
     Provider provider() {
-        return new Provider(this, Provider.Reason.BUCKET, part.scope(), prefix.artifact());
+        return new Provider(this, Provider.Reason.BUCKET, archived.scope(), prefix.artifact());
     }
 
     /** Holds the chunks whose objects have no problem, and returns the first problem. */
@@ -118,7 +118,7 @@ final class BucketSource implements ContentSource {
 
     @Override
     public ContentId content() {
-        return part.content();
+        return archived.content();
     }
 
     @Override
@@ -239,7 +239,7 @@ final class BucketSource implements ContentSource {
     }
 
     private ObjectMap readMap() throws AgentException, IOException, InterruptedException {
-        return ObjectMap.read(part.content(), mapObject, into -> cache.read(mapObject, into, 0));
+        return ObjectMap.read(archived.content(), mapObject, into -> cache.read(mapObject, into, 0));
     }
 
     private Stream<StoredObject> objects(ObjectMap map) {
@@ -247,7 +247,7 @@ final class BucketSource implements ContentSource {
     }
 
     private StoredObject object(ObjectMap map, int number) {
-        return prefix.object(part.scope(), map.id(number));
+        return prefix.object(archived.scope(), map.id(number));
     }
 
     private <T> T access(StoredObject object, Access<T> access) throws IOException {

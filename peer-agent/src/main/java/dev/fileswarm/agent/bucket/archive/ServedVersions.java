@@ -58,10 +58,10 @@ final class ServedVersions {
     private final WriteLease lease;
     private final Runnable onProblem;
     private final Map<BucketPath, Listed> listed = new ConcurrentHashMap<>();
-    private final Map<VersionRecord.Part, BucketSource> sources = new HashMap<>();
+    private final Map<VersionRecord.Content, BucketSource> sources = new HashMap<>();
 
     /** For each incomplete content, the problem of one of its objects. */
-    private final Map<VersionRecord.Part, AgentException> lost = new ConcurrentHashMap<>();
+    private final Map<VersionRecord.Content, AgentException> lost = new ConcurrentHashMap<>();
 
     private final Map<VersionRecord, ById> byId = new HashMap<>();
     private final Set<VersionRecord> verified = new HashSet<>();
@@ -140,15 +140,15 @@ final class ServedVersions {
     }
 
     private void audit() throws AgentException, IOException, InterruptedException {
-        Set<VersionRecord.Part> parts =
-                verified.stream().flatMap(record -> record.parts().stream()).collect(Collectors.toSet());
-        withdrawAllBut(parts);
+        Set<VersionRecord.Content> contents =
+                verified.stream().flatMap(record -> record.contents().stream()).collect(Collectors.toSet());
+        withdrawAllBut(contents);
         // In this order, a deletion is either still announced or shows in the listing.
         List<Deletion.Notice> deletions = lease.pendingDeletions();
         Inventory inventory = new Inventory(prefix);
         suspects.recheck(inventory);
-        parts.forEach(part ->
-                sources.computeIfAbsent(part, _ -> new BucketSource(part, prefix, shared.cache(), this::failed)));
+        contents.forEach(archived -> sources.computeIfAbsent(
+                archived, _ -> new BucketSource(archived, prefix, shared.cache(), this::failed)));
         ParallelRequests.forEach(sources.entrySet(), PARALLEL_READS, entry -> {
             BucketSource source = entry.getValue();
             ChunkSet before = source.held();
@@ -166,7 +166,7 @@ final class ServedVersions {
         boolean isChange = record.derived() != null;
         ById providers = byId.computeIfAbsent(record, _ -> {
             BucketFiles files = new BucketFiles(
-                    sourceOf(record.parts().getFirst()), sourceOf(record.parts().getLast()), shared.cache());
+                    sourceOf(record.contents().getFirst()), sourceOf(record.contents().getLast()), shared.cache());
             Provider ofFiles =
                     new FileProvider(files, prefix.artifact(), record.scope(), /* isAnnounced= */ isChange).provider();
             shared.library().serve(ofFiles);
@@ -183,8 +183,8 @@ final class ServedVersions {
         else if (isChange) shared.library().withdraw(providers.ofVersion());
     }
 
-    private BucketSource sourceOf(VersionRecord.Part part) {
-        return Objects.requireNonNull(sources.get(part));
+    private BucketSource sourceOf(VersionRecord.Content archived) {
+        return Objects.requireNonNull(sources.get(archived));
     }
 
     private Optional<AgentException> problemOf(
@@ -222,8 +222,8 @@ final class ServedVersions {
     /** Empty if the bucket has all of the version, and its record is verified. */
     Optional<AgentException> lossOf(VersionRecord record) {
         if (unverified.containsKey(record)) return Optional.of(unverified.get(record));
-        return record.parts().stream()
-                .flatMap(part -> Stream.ofNullable(lost.get(part)))
+        return record.contents().stream()
+                .flatMap(archived -> Stream.ofNullable(lost.get(archived)))
                 .findFirst();
     }
 
@@ -234,20 +234,20 @@ final class ServedVersions {
         requestAudit();
     }
 
-    private void withdrawAllBut(Set<VersionRecord.Part> parts) {
+    private void withdrawAllBut(Set<VersionRecord.Content> contents) {
         byId.entrySet().removeIf(entry -> {
             if (verified.contains(entry.getKey())
-                    && parts.containsAll(entry.getKey().parts())) return false;
+                    && contents.containsAll(entry.getKey().contents())) return false;
             shared.library().withdraw(entry.getValue().ofFiles());
             if (entry.getKey().derived() != null)
                 shared.library().withdraw(entry.getValue().ofVersion());
             entry.getValue().files().close();
             return true;
         });
-        sources.forEach((part, source) -> {
-            if (!parts.contains(part)) shared.library().withdraw(source.provider());
+        sources.forEach((archived, source) -> {
+            if (!contents.contains(archived)) shared.library().withdraw(source.provider());
         });
-        sources.keySet().retainAll(parts);
-        lost.keySet().retainAll(parts);
+        sources.keySet().retainAll(contents);
+        lost.keySet().retainAll(contents);
     }
 }

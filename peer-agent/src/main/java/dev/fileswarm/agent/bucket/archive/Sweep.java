@@ -45,14 +45,14 @@ final class Sweep {
 
     private void mark(ArtifactPrefix.RecordKey key) throws AgentException, IOException, InterruptedException {
         if (!markedRecords.add(key.path())) return;
-        for (VersionRecord.Part part : prefix.read(key)
+        for (VersionRecord.Content archived : prefix.read(key)
                 .orElseThrow(() -> StoredObject.damaged(key.path()))
-                .parts()) {
-            StoredObject stored = prefix.object(part.scope(), part.map());
-            ObjectMap map = prefix.readMap(part);
+                .contents()) {
+            StoredObject stored = prefix.object(archived.scope(), archived.map());
+            ObjectMap map = prefix.readMap(archived);
             needed.add(stored.path());
             for (int i = 0; i < map.count(); i++)
-                needed.add(prefix.object(part.scope(), map.id(i)).path());
+                needed.add(prefix.object(archived.scope(), map.id(i)).path());
         }
     }
 

@@ -31,7 +31,7 @@ record VersionRecord(
         ContentId body,
         @Nullable Derived derived) {
     /** A content of the version, and the id of its map. */
-    record Part(ContentId content, ContentId map, Scope scope) {}
+    record Content(ContentId content, ContentId map, Scope scope) {}
 
     /**
      * What the archive has computed for a version that names neither an index nor a body. No signature covers it.
@@ -82,14 +82,14 @@ record VersionRecord(
     }
 
     /** The index comes first, and the body last. */
-    List<Part> parts() {
-        List<Part> parts = new ArrayList<>();
-        parts.add(new Part(derived == null ? version.tree().index() : derived.index(), index, scope()));
+    List<Content> contents() {
+        List<Content> contents = new ArrayList<>();
+        contents.add(new Content(derived == null ? version.tree().index() : derived.index(), index, scope()));
         if (derived != null)
-            derived.checkpoint().forEach(one -> parts.add(new Part(one.content(), one.map(), scope())));
+            derived.checkpoint().forEach(one -> contents.add(new Content(one.content(), one.map(), scope())));
         Optional<ContentId> cutList = cutListOf(version.attributes());
-        if (cuts != null && cutList.isPresent()) parts.add(new Part(cutList.get(), cuts, scope()));
-        parts.add(new Part(derived == null ? version.body() : derived.body(), body, scope()));
-        return parts;
+        if (cuts != null && cutList.isPresent()) contents.add(new Content(cutList.get(), cuts, scope()));
+        contents.add(new Content(derived == null ? version.body() : derived.body(), body, scope()));
+        return contents;
     }
 }

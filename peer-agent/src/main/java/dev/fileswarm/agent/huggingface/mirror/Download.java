@@ -29,7 +29,7 @@ final class Download implements PartialFile.Storage {
      * @param data empty if nothing has arrived in time, or the download is complete
      * @param content null until the download is complete
      */
-    record Part(
+    record ReadResult(
             ByteBuffer data,
             long availableBytes,
             long discardedAt,
@@ -53,7 +53,7 @@ final class Download implements PartialFile.Storage {
     }
 
     /** Reads up to {@code length} bytes, waiting for the first of them. */
-    synchronized Part await(long offset, int length, Duration timeout)
+    synchronized ReadResult await(long offset, int length, Duration timeout)
             throws MirrorException, IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         long discardedBefore = discardedAt.getAsLong();
@@ -67,7 +67,7 @@ final class Download implements PartialFile.Storage {
         long available = content == null ? availableBytes() : 0;
         ByteBuffer data = ByteBuffer.allocate(Math.clamp(available - offset, 0, length));
         file.read(data, offset);
-        return new Part(data.flip(), available, discardedAt.getAsLong(), content);
+        return new ReadResult(data.flip(), available, discardedAt.getAsLong(), content);
     }
 
     HubFile listed() {

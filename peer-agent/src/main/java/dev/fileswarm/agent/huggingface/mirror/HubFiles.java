@@ -71,11 +71,11 @@ final class HubFiles implements AutoCloseable {
                 && !isHeld(file)) return readHeader(file, offset, length);
         Download download = downloadUnlessHeld(file).orElse(null);
         if (download != null) {
-            Download.Part part = download.await(offset, length, READ_WAIT);
-            if (part.content() == null) {
+            Download.ReadResult result = download.await(offset, length, READ_WAIT);
+            if (result.content() == null) {
                 return new Answer(
-                        new Status(null, download.note(), List.of(), part.availableBytes(), part.discardedAt()),
-                        part.data());
+                        new Status(null, download.note(), List.of(), result.availableBytes(), result.discardedAt()),
+                        result.data());
             }
         }
         MirrorRecord record = records.find(file.subject()).orElseThrow(() -> MirrorException.stalled(Obstacle.NONE));

@@ -147,17 +147,17 @@ public final class MirroredFile {
             Duration timeout = position == start
                     ? reader.timeouts().firstByte()
                     : reader.timeouts().stall();
-            Download.Part part =
+            Download.ReadResult result =
                     download.await(position, (int) Math.min(Protocol.MAX_READ_BYTES, end - position), timeout);
-            requireNoDiscard(part.discardedAt());
-            if (part.content() != null) {
-                reader.copy(part.content(), position, end - position, sink);
+            requireNoDiscard(result.discardedAt());
+            if (result.content() != null) {
+                reader.copy(result.content(), position, end - position, sink);
                 return;
             }
-            if (!part.data().hasRemaining()) throw MirrorException.stalled(download.note());
-            position += part.data().remaining();
-            reader.countMiss(part.data().remaining());
-            sink.write(part.data());
+            if (!result.data().hasRemaining()) throw MirrorException.stalled(download.note());
+            position += result.data().remaining();
+            reader.countMiss(result.data().remaining());
+            sink.write(result.data());
         }
     }
 

@@ -19,7 +19,7 @@ final class FilesAnswer {
     private static final byte NO = 0;
     private static final byte YES = 1;
 
-    private interface Part {
+    private interface Payload {
         void read(ByteBuffer into, long offset) throws IOException;
     }
 
@@ -29,9 +29,9 @@ final class FilesAnswer {
     private boolean hasEnded;
 
     // The file or the cut list that is being sent.
-    private @Nullable Part part;
-    private long partOffset;
-    private long partBytes;
+    private @Nullable Payload payload;
+    private long payloadOffset;
+    private long payloadBytes;
     private boolean isIntact;
 
     FilesAnswer(FilesRequest asked) {
@@ -47,7 +47,7 @@ final class FilesAnswer {
         int blocks = Math.clamp(frameBytes / ChunkLayout.BLOCK_BYTES, 1, Blocks.MAX_BLOCKS);
         buffer.clear().limit(blocks * ChunkLayout.BLOCK_BYTES);
         while (buffer.hasRemaining() && !hasEnded) {
-            if (part != null) continuePart(part, buffer);
+            if (payload != null) continuePayload(payload, buffer);
             else if (nextFile == 0 && asked.kind() == FilesRequest.Kind.HISTORY) beginHistory(files.history(), buffer);
             else if (nextFile < asked.files().size())
                 begin(files.find(asked.files().get(nextFile++)), buffer);
@@ -80,29 +80,29 @@ final class FilesAnswer {
         begin((into, offset) -> read(file, into, offset), Files.size(file));
     }
 
-    private void begin(Part next, long sizeBytes) {
-        part = next;
-        partOffset = 0;
-        partBytes = sizeBytes;
+    private void begin(Payload next, long sizeBytes) {
+        payload = next;
+        payloadOffset = 0;
+        payloadBytes = sizeBytes;
         isIntact = true;
     }
 
-    private void continuePart(Part current, ByteBuffer buffer) {
-        int length = (int) Math.min(buffer.remaining(), partBytes - partOffset);
+    private void continuePayload(Payload current, ByteBuffer buffer) {
+        int length = (int) Math.min(buffer.remaining(), payloadBytes - payloadOffset);
         if (length == 0) {
             buffer.put(isIntact ? YES : NO);
-            part = null;
+            payload = null;
             return;
         }
         try {
-            if (isIntact) current.read(buffer.slice(buffer.position(), length), partOffset);
+            if (isIntact) current.read(buffer.slice(buffer.position(), length), payloadOffset);
         } catch (IOException changed) {
             isIntact = false;
         }
         // What a failed read has left may be an edit that was never published.
         if (!isIntact) buffer.put(buffer.position(), new byte[length]);
         buffer.position(buffer.position() + length);
-        partOffset += length;
+        payloadOffset += length;
     }
 
     private static void read(Path file, ByteBuffer into, long offset) throws IOException {

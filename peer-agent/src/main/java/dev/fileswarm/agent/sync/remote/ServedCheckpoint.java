@@ -96,7 +96,8 @@ public final class ServedCheckpoint implements AutoCloseable {
         if (!background.isShutdown())
             served.computeIfAbsent(
                     content,
-                    _ -> library.serve(new MetadataSource(content.id(), fileOf(content.id())).provider(content.scope())));
+                    _ -> library.serve(
+                            new MetadataSource(content.id(), fileOf(content.id())).provider(content.scope())));
     }
 
     /** Turns to the checkpoint of the tag's version in the background. After a failure, the next call tries again. */

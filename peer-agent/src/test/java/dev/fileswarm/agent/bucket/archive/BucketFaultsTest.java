@@ -164,9 +164,9 @@ class BucketFaultsTest extends ArchiveScenario {
                 .filter(key -> key.number() == version.signed().number())
                 .toList();
         assertThat(keys).as("the records of v%d", version.signed().number()).hasSize(1);
-        for (VersionRecord.Part part :
-                prefix.read(keys.getFirst()).orElseThrow().parts())
-            prefix.object(part.scope(), prefix.readMap(part).id(0)).download(store, (_, _) -> {});
+        for (VersionRecord.Content archived :
+                prefix.read(keys.getFirst()).orElseThrow().contents())
+            prefix.object(archived.scope(), prefix.readMap(archived).id(0)).download(store, (_, _) -> {});
     }
 
     private StoredObject write(String text) {

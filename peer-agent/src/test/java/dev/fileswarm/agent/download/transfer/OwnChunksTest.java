@@ -32,7 +32,8 @@ class OwnChunksTest {
             library.add(Provider.of(staying));
             ChunkSet all = ChunkSet.all(content.id().layout().chunkCount());
 
-            new OwnChunks(library, part, all, new DownloadTarget.InPlace()).copy(_ -> library.remove(Provider.of(ending)));
+            new OwnChunks(library, part, all, new DownloadTarget.InPlace())
+                    .copy(_ -> library.remove(Provider.of(ending)));
 
             assertThat(part.held().indexes()).containsExactly(1);
         }

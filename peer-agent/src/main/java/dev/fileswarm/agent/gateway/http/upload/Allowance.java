@@ -91,7 +91,8 @@ final class Allowance {
         throw new Refusal(
                 429,
                 "unfinished uploads hold the room that this file needs",
-                "send it again in " + Part.IDLE.toMinutes() + " minutes, when those that have stopped give way");
+                "send it again in " + PendingUpload.IDLE.toMinutes()
+                        + " minutes, when those that have stopped give way");
     }
 
     private static Refusal exceeded(String limit, String left) {

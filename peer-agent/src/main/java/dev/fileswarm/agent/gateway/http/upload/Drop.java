@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The uploads of one link. An unfinished upload holds its declared size and one file of the link's limits, and its bytes on the disk.
  * It loses them after a day without progress, or once it is idle and another upload of this link needs them.
  *
- * <p>Thread-safe. A part's lock is taken before this one, and a thread that makes room holds neither.
+ * <p>Thread-safe. An upload's lock is taken before this one, and a thread that makes room holds neither.
  */
 final class Drop {
     private static final Duration ABANDONED = Duration.ofDays(1);
@@ -44,7 +44,7 @@ final class Drop {
     private final InstantSource time;
     private final DropFolder folder;
     private final Allowance allowance;
-    private final Map<String, Part> parts = new ConcurrentHashMap<>();
+    private final Map<String, PendingUpload> uploads = new ConcurrentHashMap<>();
     private final Set<String> toldProblems = ConcurrentHashMap.newKeySet();
 
     @GuardedBy("this")
@@ -98,24 +98,24 @@ final class Drop {
         Shortage shortage =
                 new Shortage(allowance.missingFiles(key), allowance.missingBytes(key, sizeBytes), missingDiskBytes);
         if (shortage.isNone()) return;
-        List<Part> idle = parts.values().stream()
-                .filter(part -> part.isIdle() && !part.key().equals(key))
+        List<PendingUpload> idle = uploads.values().stream()
+                .filter(upload -> upload.isIdle() && !upload.key().equals(key))
                 .toList();
-        for (Part part : shortage.choose(idle)) {
-            if (part.discardIfIdle()) shortage = shortage.without(part);
+        for (PendingUpload upload : shortage.choose(idle)) {
+            if (upload.discardIfIdle()) shortage = shortage.without(upload);
         }
         allowance.require(key, sizeBytes);
         if (shortage.diskBytes() > 0) throw folder.full();
     }
 
     /** Starts an upload that ends with its request. */
-    Part begin(GuestPath path, long length) throws Refusal, IOException {
+    PendingUpload begin(GuestPath path, long length) throws Refusal, IOException {
         return begin(Digest.sha256(UUID.randomUUID().toString()).toString(), path, length, null)
                 .orElseThrow();
     }
 
     /** Starts an upload, or finds the one with this key. Empty if that has finished. Only an upload with a creation can be resumed. */
-    Optional<Part> begin(String key, GuestPath path, long length, @Nullable Creation creation)
+    Optional<PendingUpload> begin(String key, GuestPath path, long length, @Nullable Creation creation)
             throws Refusal, IOException {
         if (!isKnown(key)) {
             folder.locate(path.folders());
@@ -128,25 +128,25 @@ final class Drop {
         return find(key).isPresent() || allowance.receipt(key).isPresent();
     }
 
-    private synchronized Optional<Part> findOrCreate(
+    private synchronized Optional<PendingUpload> findOrCreate(
             String key, GuestPath path, long length, @Nullable Creation creation) throws Refusal, IOException {
         if (isKnown(key)) return find(key);
         allowance.reserve(key, Math.max(0, length));
         try {
             if (!hasPartsFolder())
                 Files.createDirectory(link.partsFolder(), FileAccess.current().privateFolder(link.partsFolder()));
-            Part part = Part.create(this, link.partsFolder().resolve(key), path, length, creation);
-            parts.put(key, part);
-            return Optional.of(part);
+            PendingUpload upload = PendingUpload.create(this, link.partsFolder().resolve(key), path, length, creation);
+            uploads.put(key, upload);
+            return Optional.of(upload);
         } catch (IOException e) {
             allowance.release(key);
             throw e;
         }
     }
 
-    synchronized Optional<Part> find(String key) throws Refusal, IOException {
+    synchronized Optional<PendingUpload> find(String key) throws Refusal, IOException {
         restore();
-        return Optional.ofNullable(parts.get(key));
+        return Optional.ofNullable(uploads.get(key));
     }
 
     private synchronized void restore() throws Refusal, IOException {
@@ -162,14 +162,14 @@ final class Drop {
     }
 
     private void restore(Path file) throws Refusal, IOException {
-        Part part = Part.restore(this, file)
+        PendingUpload upload = PendingUpload.restore(this, file)
                 .filter(found -> allowance.receipt(found.key()).isEmpty())
                 .orElse(null);
-        if (part == null) {
-            Part.delete(file);
+        if (upload == null) {
+            PendingUpload.delete(file);
         } else {
-            parts.put(part.key(), part);
-            allowance.count(part.key(), part.length());
+            uploads.put(upload.key(), upload);
+            allowance.count(upload.key(), upload.length());
         }
     }
 
@@ -177,9 +177,9 @@ final class Drop {
         return Files.isDirectory(link.partsFolder(), LinkOption.NOFOLLOW_LINKS);
     }
 
-    synchronized void forget(Part part) {
-        parts.remove(part.key());
-        allowance.release(part.key());
+    synchronized void forget(PendingUpload upload) {
+        uploads.remove(upload.key());
+        allowance.release(upload.key());
     }
 
     void arrived(Path placed) {
@@ -208,14 +208,14 @@ final class Drop {
                             + ": " + files.names(MAX_NAMED));
     }
 
-    /** Deletes the abandoned parts, and their folder once it is empty. */
+    /** Deletes the abandoned uploads, and their folder once it is empty. */
     void sweep() throws Refusal, IOException {
         if (links.isLive(link) && hasPartsFolder()) restore();
-        for (Part part : parts.values()) {
-            if (!links.isLive(link) || part.lastWrite().plus(ABANDONED).isBefore(now())) part.discard();
+        for (PendingUpload upload : uploads.values()) {
+            if (!links.isLive(link) || upload.lastWrite().plus(ABANDONED).isBefore(now())) upload.discard();
         }
         synchronized (this) {
-            if (parts.isEmpty() && hasPartsFolder()) Folders.deleteRecursively(link.partsFolder());
+            if (uploads.isEmpty() && hasPartsFolder()) Folders.deleteRecursively(link.partsFolder());
         }
     }
 }

@@ -37,7 +37,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         void run() throws Refusal, IOException;
     }
 
-    private record Current(GuestPath path, Part part, SteadyFile out) {}
+    private record Current(GuestPath path, PendingUpload upload, SteadyFile out) {}
 
     private final Drop drop;
     private final List<String> lines = new ArrayList<>();
@@ -103,7 +103,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         parser.setMaxParts(MAX_PARTS);
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int count = 0; count >= 0; ) {
-            count = Part.read(body, buffer);
+            count = PendingUpload.read(body, buffer);
             drop.requireLive();
             parser.parse(
                     count < 0
@@ -161,8 +161,8 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
                     "the file " + TreePaths.quote(name) + " has a Content-Transfer-Encoding",
                     "send its plain bytes");
         GuestPath path = GuestPath.of(List.of(name.split("/", -1)), /* isFolder= */ false);
-        Part part = drop.begin(path, Part.UNKNOWN_LENGTH);
-        current = new Current(path, part, part.open());
+        PendingUpload upload = drop.begin(path, PendingUpload.UNKNOWN_LENGTH);
+        current = new Current(path, upload, upload.open());
     }
 
     /** A browser sends an empty part without a file name for an unused input, so only content makes such a part an error. */
@@ -174,11 +174,11 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
             if (file == null)
                 throw new Refusal(
                         400, "the form has a file without a name", "send each file as a part with a filename");
-            file.part()
+            file.upload()
                     .write(
                             file.out(),
                             chunk.getByteBuffer().slice(),
-                            file.part().offset());
+                            file.upload().offset());
         });
     }
 
@@ -187,7 +187,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         Current file = current;
         if (file == null) return;
         attempt(() -> {
-            lines.add(UploadPage.describeArrival(file.path(), file.part().settle()));
+            lines.add(UploadPage.describeArrival(file.path(), file.upload().settle()));
             arrived.add(file.path().text());
             endPart();
         });
@@ -221,7 +221,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         current = null;
         if (file == null) return;
         try (SteadyFile _ = file.out()) {
-            file.part().discard();
+            file.upload().discard();
         }
     }
 }

@@ -11,28 +11,28 @@ record Shortage(long files, long linkBytes, long diskBytes) {
         return files <= 0 && linkBytes <= 0 && diskBytes <= 0;
     }
 
-    /** Chooses the idle parts whose room ends this shortage, and spares those with most bytes. Empty if all of them are not enough. */
-    List<Part> choose(List<Part> idle) {
-        record Held(Part part, long offset) {}
+    /** Chooses the idle uploads whose room ends this shortage, and spares those with most bytes. Empty if all of them are not enough. */
+    List<PendingUpload> choose(List<PendingUpload> idle) {
+        record Held(PendingUpload upload, long offset) {}
         List<Held> candidates = idle.stream()
-                .map(part -> new Held(part, part.offset()))
+                .map(upload -> new Held(upload, upload.offset()))
                 .sorted(Comparator.comparingLong(Held::offset).reversed())
                 .toList();
         Shortage left = this;
-        for (Held held : candidates) left = left.plus(-1, -held.part().length(), -held.offset());
+        for (Held held : candidates) left = left.plus(-1, -held.upload().length(), -held.offset());
         if (!left.isNone()) return List.of();
-        List<Part> chosen = new ArrayList<>();
+        List<PendingUpload> chosen = new ArrayList<>();
         for (Held held : candidates) {
-            Shortage ifSpared = left.plus(1, held.part().length(), held.offset());
+            Shortage ifSpared = left.plus(1, held.upload().length(), held.offset());
             if (ifSpared.isNone()) left = ifSpared;
-            else chosen.add(held.part());
+            else chosen.add(held.upload());
         }
         return Collections.unmodifiableList(chosen);
     }
 
-    /** Returns what is still lacking once a part is gone. */
-    Shortage without(Part part) {
-        return plus(-1, -part.length(), -part.offset());
+    /** Returns what is still lacking once an upload is gone. */
+    Shortage without(PendingUpload upload) {
+        return plus(-1, -upload.length(), -upload.offset());
     }
 
     private Shortage plus(long moreFiles, long moreLinkBytes, long moreDiskBytes) {

@@ -66,27 +66,27 @@ record TusUpload(Exchange exchange, Drop drop) {
         long length = number("Upload-Length");
         GuestPath path =
                 GuestPath.parse(metadata("filename").orElse(metadata("name").orElse("upload")));
-        if (exchange.requestLength() > length || (path.name() == null && length > 0)) throw Part.tooLong();
+        if (exchange.requestLength() > length || (path.name() == null && length > 0)) throw PendingUpload.tooLong();
         Optional<String> id = metadata("id");
         String key = Digest.sha256(path.text() + "\n" + length + "\n"
                         + id.orElseGet(() -> UUID.randomUUID().toString()))
                 .toString();
         Creation creation = Creation.of(exchange.header("Upload-Metadata").orElse(""), path);
-        Part part = drop.begin(key, path, length, creation).orElse(null);
-        boolean isResumed = part == null || part.offset() > 0;
+        PendingUpload upload = drop.begin(key, path, length, creation).orElse(null);
+        boolean isResumed = upload == null || upload.offset() > 0;
         exchange.setHeader("Fileswarm-Resumed", Boolean.toString(isResumed));
-        exchange.setHeader(INSTANCE, creationOf(key, part).instance());
-        if (part != null) part.markActive();
+        exchange.setHeader(INSTANCE, creationOf(key, upload).instance());
+        if (upload != null) upload.markActive();
         try {
-            if (part != null && !isResumed && hasData()) part.receive(exchange.requestBody(), 0);
+            if (upload != null && !isResumed && hasData()) upload.receive(exchange.requestBody(), 0);
         } catch (Refusal | IOException e) {
-            if (part != null && id.isEmpty()) part.discard(); // the client has no way to find it again
+            if (upload != null && id.isEmpty()) upload.discard(); // the client has no way to find it again
             throw e;
         }
         // Relative, so that it holds both behind a proxy's prefix and without it.
         exchange.setHeader(
                 "Location", (exchange.hasTrailingSlash() ? "" : exchange.path().getLast() + "/") + FOLDER + "/" + key);
-        report(201, part == null ? length : part.settle());
+        report(201, upload == null ? length : upload.settle());
     }
 
     private void refuseExtension(String header, String advice) throws Refusal {
@@ -95,56 +95,57 @@ record TusUpload(Exchange exchange, Drop drop) {
     }
 
     private void resume(String method, String key) throws Refusal, IOException {
-        Part part = drop.find(key).orElse(null);
-        long length = part != null ? part.length() : receipt(key).length();
-        String instance = creationOf(key, part).instance();
+        PendingUpload upload = drop.find(key).orElse(null);
+        long length = upload != null ? upload.length() : receipt(key).length();
+        String instance = creationOf(key, upload).instance();
         if (!exchange.header(INSTANCE).orElse(instance).equals(instance))
             throw new Refusal(409, "another upload has replaced this one", "start it again, with a POST to the link");
-        if (part != null) part.markActive();
+        if (upload != null) upload.markActive();
         switch (method) {
-            case "HEAD" -> describe(key, part, length);
-            case "PATCH" -> append(part, length);
+            case "HEAD" -> describe(key, upload, length);
+            case "PATCH" -> append(upload, length);
             case "DELETE" -> {
-                if (part == null) throw new Refusal(409, "that file has arrived", "ask the link's owner to delete it");
-                part.discard();
+                if (upload == null)
+                    throw new Refusal(409, "that file has arrived", "ask the link's owner to delete it");
+                upload.discard();
                 exchange.setStatus(204);
                 return;
             }
             default -> throw unknown();
         }
-        report(method.equals("HEAD") ? 200 : 204, part == null ? length : part.settle());
+        report(method.equals("HEAD") ? 200 : 204, upload == null ? length : upload.settle());
     }
 
     private Receipt receipt(String key) throws Refusal {
         return drop.allowance().receipt(key).orElseThrow(TusUpload::unknown);
     }
 
-    private Creation creationOf(String key, @Nullable Part part) throws Refusal {
-        if (part != null) return Optional.ofNullable(part.creation()).orElseThrow(TusUpload::unknown);
+    private Creation creationOf(String key, @Nullable PendingUpload upload) throws Refusal {
+        if (upload != null) return Optional.ofNullable(upload.creation()).orElseThrow(TusUpload::unknown);
         Receipt.Details details = receipt(key).details();
         return details == null ? new Creation(key, "") : details.creation();
     }
 
-    private void describe(String key, @Nullable Part part, long length) throws Refusal, IOException {
+    private void describe(String key, @Nullable PendingUpload upload, long length) throws Refusal, IOException {
         exchange.setHeader("Upload-Length", Long.toString(length));
-        String metadata = creationOf(key, part).metadata();
+        String metadata = creationOf(key, upload).metadata();
         if (!metadata.isEmpty()) exchange.setHeader("Upload-Metadata", metadata);
-        if (part != null && exchange.header("Fileswarm-Paused").equals(Optional.of("true"))) part.pause();
+        if (upload != null && exchange.header("Fileswarm-Paused").equals(Optional.of("true"))) upload.pause();
         Optional<String> compared = exchange.header(Block.HEADER);
         if (compared.isEmpty()) return;
         Block block = Block.parse(compared.get());
-        boolean isEqual = part != null ? part.holds(block) : drop.folder().holds(receipt(key), block);
+        boolean isEqual = upload != null ? upload.holds(block) : drop.folder().holds(receipt(key), block);
         exchange.setHeader("Fileswarm-Equal", Boolean.toString(isEqual));
     }
 
-    private void append(@Nullable Part part, long length) throws Refusal, IOException {
+    private void append(@Nullable PendingUpload upload, long length) throws Refusal, IOException {
         if (!hasData()) throw new Refusal(415, "the body has another type", "send it as " + BODY_TYPE);
         long offset = number("Upload-Offset");
-        if (part != null) part.requireOffset(offset);
+        if (upload != null) upload.requireOffset(offset);
         else if (offset != length) throw new Refusal(409, "that file has arrived", "ask for its offset with HEAD");
-        if (exchange.requestLength() > length - offset) throw Part.tooLong();
-        if (part != null) part.receive(exchange.requestBody(), offset);
-        else if (Part.read(exchange.requestBody(), new byte[1]) > 0) throw Part.tooLong();
+        if (exchange.requestLength() > length - offset) throw PendingUpload.tooLong();
+        if (upload != null) upload.receive(exchange.requestBody(), offset);
+        else if (PendingUpload.read(exchange.requestBody(), new byte[1]) > 0) throw PendingUpload.tooLong();
     }
 
     private void report(int status, long offset) {

@@ -84,12 +84,12 @@ public final class UploadRoute implements Route {
                         ? Stream.concat(names.stream(), Stream.of(NAME_OF_PIPE)).toList()
                         : names,
                 /* isFolder= */ false);
-        Part part = drop.begin(path, Math.max(Part.UNKNOWN_LENGTH, exchange.requestLength()));
+        PendingUpload upload = drop.begin(path, Math.max(PendingUpload.UNKNOWN_LENGTH, exchange.requestLength()));
         try {
-            part.receive(exchange.requestBody(), 0);
-            UploadPage.sendReceipt(exchange, List.of(UploadPage.describeArrival(path, part.settle())));
+            upload.receive(exchange.requestBody(), 0);
+            UploadPage.sendReceipt(exchange, List.of(UploadPage.describeArrival(path, upload.settle())));
         } finally {
-            part.discard();
+            upload.discard();
         }
     }
 

@@ -51,43 +51,43 @@ public final class PatchFill {
         this.progress = new ProgressCounter(layout.lengthOf(this.wanted), listener);
     }
 
-    /** Applies the parts in the first bytes of the patch that no earlier call has applied. */
+    /** Applies the hunks in the first bytes of the patch that no earlier call has applied. */
     public void applyUpTo(long arrivedBytes) throws IOException, InterruptedException {
-        ParallelTasks.<Part>run("patch", () -> reader.next(arrivedBytes), () -> {
+        ParallelTasks.<Hunk>run("patch", () -> reader.next(arrivedBytes), () -> {
             Differences codec = new Differences();
-            byte[] bytes = new byte[Part.MAX_BYTES];
-            return part -> apply(part, codec, bytes);
+            byte[] bytes = new byte[Hunk.MAX_BYTES];
+            return hunk -> apply(hunk, codec, bytes);
         });
     }
 
-    private void apply(Part part, Differences codec, byte[] bytes) throws IOException {
-        List<BlockRun> runs = wantedRunsOf(part);
+    private void apply(Hunk hunk, Differences codec, byte[] bytes) throws IOException {
+        List<BlockRun> runs = wantedRunsOf(hunk);
         if (runs.isEmpty()) return;
         try {
-            Part.predict(part.matches(), base, bytes, part.lengthBytes());
+            Hunk.predict(hunk.matches(), base, bytes, hunk.lengthBytes());
         } catch (IOException e) {
             log.debug("The base of a part cannot be read, so its blocks are fetched: {}", e.toString());
             return;
         }
-        byte[] data = new byte[part.data().remaining()];
-        part.data().get(0, data);
+        byte[] data = new byte[hunk.data().remaining()];
+        hunk.data().get(0, data);
         try {
-            codec.apply(data, bytes, part.lengthBytes());
+            codec.apply(data, bytes, hunk.lengthBytes());
         } catch (DataFormatException e) {
             throw new IOException("the patch is malformed: " + e.getMessage(), e);
         }
         for (BlockRun run : runs) {
             int lengthBytes = (int) layout.lengthOf(run);
             // The engine fetches the wrong blocks of a chunk that turns out corrupt, and blames no peer.
-            target.accept(run, ByteBuffer.wrap(bytes, (int) (layout.offsetOf(run) - part.offset()), lengthBytes));
+            target.accept(run, ByteBuffer.wrap(bytes, (int) (layout.offsetOf(run) - hunk.offset()), lengthBytes));
             progress.add(lengthBytes);
         }
     }
 
-    private List<BlockRun> wantedRunsOf(Part part) {
+    private List<BlockRun> wantedRunsOf(Hunk hunk) {
         List<BlockRun> runs = new ArrayList<>();
-        long end = part.offset() + part.lengthBytes();
-        for (long start = part.offset(); start < end; ) {
+        long end = hunk.offset() + hunk.lengthBytes();
+        for (long start = hunk.offset(); start < end; ) {
             ChunkIndex chunk = layout.chunkAt(start);
             long inChunk = start - layout.chunkOffset(chunk);
             int lengthBytes = (int) Math.min(end - start, layout.chunkLength(chunk) - inChunk);

@@ -152,7 +152,7 @@ public final class PatchPlan {
     /** Reads what the base has in place of a range of the new body, and returns where it was. */
     List<DeltaBase.Match> predict(long offset, byte[] into, int lengthBytes) throws IOException {
         List<DeltaBase.Match> matches = alignment.matches(offset, offset + lengthBytes);
-        Part.predict(matches, base, into, lengthBytes);
+        Hunk.predict(matches, base, into, lengthBytes);
         return matches;
     }
 }

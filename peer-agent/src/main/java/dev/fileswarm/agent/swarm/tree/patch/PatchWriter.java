@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes a patch from the ranges that a scan reads, in their order of arrival. Thread-safe. */
 public final class PatchWriter implements Closeable {
-    /** A part that shrinks less is left to the download. */
+    /** A hunk that shrinks less is left to the download. */
     private static final double MAX_RATIO = 0.9;
 
     private static final class Buffers {
         final Differences codec = new Differences();
-        final byte[] before = new byte[Part.MAX_BYTES];
-        final byte[] after = new byte[Part.MAX_BYTES];
+        final byte[] before = new byte[Hunk.MAX_BYTES];
+        final byte[] after = new byte[Hunk.MAX_BYTES];
     }
 
     private final PatchPlan plan;
@@ -39,7 +39,7 @@ public final class PatchWriter implements Closeable {
         this.plan = plan;
         this.maxBytes = maxBytes;
         this.out = SteadyFile.openForWriting(Files.write(
-                file, ByteBuffer.allocate(Long.BYTES).putLong(Part.MAGIC).array()));
+                file, ByteBuffer.allocate(Long.BYTES).putLong(Hunk.MAGIC).array()));
     }
 
     /** Adds a range of a large file. It starts at a block, and ends at one or at the file's end. */
@@ -47,17 +47,17 @@ public final class PatchWriter implements Closeable {
         Optional<Integer> width = plan.widthOf(file);
         if (width.isEmpty()) return;
         Buffers buffers = Objects.requireNonNullElseGet(idle.poll(), Buffers::new);
-        for (int start = 0; start < bytes.limit(); start += Part.MAX_BYTES)
-            addPart(
+        for (int start = 0; start < bytes.limit(); start += Hunk.MAX_BYTES)
+            addHunk(
                     file.bodyOffset() + fileOffset + start,
-                    bytes.slice(start, Math.min(Part.MAX_BYTES, bytes.limit() - start)),
+                    bytes.slice(start, Math.min(Hunk.MAX_BYTES, bytes.limit() - start)),
                     width.get(),
                     buffers);
         idle.add(buffers);
     }
 
-    /** A file's last part includes the padding of its last block. */
-    private void addPart(long offset, ByteBuffer bytes, int width, Buffers buffers) throws IOException {
+    /** A file's last hunk includes the padding of its last block. */
+    private void addHunk(long offset, ByteBuffer bytes, int width, Buffers buffers) throws IOException {
         long blocks = Math.ceilDiv(bytes.limit(), ChunkLayout.BLOCK_BYTES);
         int lengthBytes = (int) Math.min(blocks * ChunkLayout.BLOCK_BYTES, plan.bodyBytes() - offset);
         List<DeltaBase.Match> matches = plan.predict(offset, buffers.before, lengthBytes);
@@ -66,10 +66,10 @@ public final class PatchWriter implements Closeable {
         Arrays.fill(buffers.after, bytes.limit(), lengthBytes, (byte) 0);
         ByteBuffer data = buffers.codec.encode(buffers.before, buffers.after, lengthBytes, width);
         if (data.remaining() > MAX_RATIO * lengthBytes) return;
-        ByteBuffer part = new Part(offset, lengthBytes, matches, data).toBytes();
-        long position = sizeBytes.getAndAdd(part.remaining());
-        if (position + part.remaining() > maxBytes) throw new IOException("the home's disk has too little room for it");
-        out.write(part, position);
+        ByteBuffer hunk = new Hunk(offset, lengthBytes, matches, data).toBytes();
+        long position = sizeBytes.getAndAdd(hunk.remaining());
+        if (position + hunk.remaining() > maxBytes) throw new IOException("the home's disk has too little room for it");
+        out.write(hunk, position);
     }
 
     public boolean isEmpty() {

@@ -48,15 +48,15 @@ class DropTest implements UploadHost {
     }
 
     /** Starts a resumable upload, whose key is also its name. */
-    private Part begin(String key, long length, int sentBytes) throws Exception {
+    private PendingUpload begin(String key, long length, int sentBytes) throws Exception {
         GuestPath path = GuestPath.parse(key);
         return send(drop.begin(key, path, length, Creation.of("", path)).orElseThrow(), sentBytes);
     }
 
-    private static Part send(Part part, int bytes) throws Exception {
-        part.receive(new ByteArrayInputStream(new byte[bytes]), part.offset());
-        part.settle();
-        return part;
+    private static PendingUpload send(PendingUpload upload, int bytes) throws Exception {
+        upload.receive(new ByteArrayInputStream(new byte[bytes]), upload.offset());
+        upload.settle();
+        return upload;
     }
 
     private List<String> unfinished() {
@@ -68,9 +68,9 @@ class DropTest implements UploadHost {
     @Test
     void a_slow_or_briefly_absent_guest_keeps_the_room_also_through_a_restart() throws Exception {
         open(100, 10);
-        Part slow = begin("a", 80, 1);
+        PendingUpload slow = begin("a", 80, 1);
         for (int round = 0; round < 3; round++) {
-            now = now.plus(Part.IDLE.minusSeconds(1));
+            now = now.plus(PendingUpload.IDLE.minusSeconds(1));
             assertThatThrownBy(() -> begin("b", 30, 0)).hasMessageContaining(HELD);
             send(slow, 1);
         }
@@ -78,7 +78,7 @@ class DropTest implements UploadHost {
         restart();
         assertThatThrownBy(() -> begin("b", 30, 0)).hasMessageContaining(HELD);
 
-        now = now.plus(Part.IDLE);
+        now = now.plus(PendingUpload.IDLE);
         begin("b", 30, 0);
         assertThat(unfinished()).containsExactly("b");
     }
@@ -89,7 +89,7 @@ class DropTest implements UploadHost {
         begin("a", 40, 30);
         begin("b", 40, 20);
         begin("c", 5, 1);
-        now = now.plus(Part.IDLE);
+        now = now.plus(PendingUpload.IDLE);
 
         begin("d", 15, 15);
         assertThatThrownBy(() -> begin("e", 86, 0)).hasMessageContaining("has 85 B left");
@@ -101,9 +101,9 @@ class DropTest implements UploadHost {
     @Test
     void an_idle_upload_gives_up_its_place_among_the_files() throws Exception {
         open(100, 1);
-        Part idle = begin("a", 2, 1);
+        PendingUpload idle = begin("a", 2, 1);
         assertThatThrownBy(() -> begin("b", 1, 1)).hasMessageContaining(HELD);
-        now = now.plus(Part.IDLE);
+        now = now.plus(PendingUpload.IDLE);
 
         begin("b", 1, 1);
         assertThatThrownBy(() -> send(idle, 1)).hasMessageContaining("not at byte");
@@ -116,7 +116,7 @@ class DropTest implements UploadHost {
         diskBytes = 100;
         begin("a", 90, 80);
         assertThatThrownBy(() -> begin("b", 30, 0)).hasMessageContaining("is full");
-        now = now.plus(Part.IDLE);
+        now = now.plus(PendingUpload.IDLE);
 
         assertThatThrownBy(() -> begin("b", 101, 0)).hasMessageContaining("is full");
         assertThat(unfinished()).containsExactly("a");
@@ -130,9 +130,9 @@ class DropTest implements UploadHost {
         diskBytes = 3 << 20;
         begin("a", 3 << 20, (5 << 20) / 2);
         begin("b", 10, 1);
-        now = now.plus(Part.IDLE);
+        now = now.plus(PendingUpload.IDLE);
 
-        send(drop.begin(GuestPath.parse("pipe"), Part.UNKNOWN_LENGTH), 2 << 20);
+        send(drop.begin(GuestPath.parse("pipe"), PendingUpload.UNKNOWN_LENGTH), 2 << 20);
         assertThat(unfinished()).containsExactly("b");
     }
 

@@ -33,7 +33,7 @@ class BaseReaderTest {
         TestTree tree = new TestTree().file("config", "{}").file("weights", weights);
         Path root = tree.writeFolder(folder.resolve("base"));
         List<Range> prefetched = new ArrayList<>();
-        ByteBuffer part = ByteBuffer.allocate(Part.MAX_BYTES);
+        ByteBuffer hunk = ByteBuffer.allocate(Hunk.MAX_BYTES);
         try (TreeIndex index = tree.open(folder.resolve("metadata"))) {
             long start = index.largeFiles().iterator().next().bodyOffset();
             BaseReader reader = new BaseReader(
@@ -41,11 +41,11 @@ class BaseReaderTest {
                     (file, offset, length) -> prefetched.add(new Range(file, offset, length)));
 
             reader.read(ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES), start);
-            reader.read(part, start + MIB);
-            reader.read(ByteBuffer.allocate(Part.MAX_BYTES), start + 2 * MIB);
+            reader.read(hunk, start + MIB);
+            reader.read(ByteBuffer.allocate(Hunk.MAX_BYTES), start + 2 * MIB);
         }
 
-        assertThat(part.flip()).isEqualTo(ByteBuffer.wrap(weights, MIB, Part.MAX_BYTES));
-        assertThat(prefetched).containsExactly(new Range(root.resolve("weights"), 9 * MIB, Part.MAX_BYTES));
+        assertThat(hunk.flip()).isEqualTo(ByteBuffer.wrap(weights, MIB, Hunk.MAX_BYTES));
+        assertThat(prefetched).containsExactly(new Range(root.resolve("weights"), 9 * MIB, Hunk.MAX_BYTES));
     }
 }

@@ -90,12 +90,12 @@ class PatchFormatTest {
                 new PatchReader(readerOf(arrived), patch.length, vector.body().length, vector.base().length);
         byte[] body = new byte[vector.body().length];
         while (arrived.limit() < patch.length) {
-            Part part = reader.next(arrived.limit(arrived.limit() + 1).limit());
-            if (part == null) continue;
-            byte[] bytes = new byte[Differences.padded(part.lengthBytes())];
-            Part.predict(part.matches(), readerOf(ByteBuffer.wrap(vector.base())), bytes, part.lengthBytes());
-            codec.apply(arrayOf(part.data()), bytes, part.lengthBytes());
-            System.arraycopy(bytes, 0, body, (int) part.offset(), part.lengthBytes());
+            Hunk hunk = reader.next(arrived.limit(arrived.limit() + 1).limit());
+            if (hunk == null) continue;
+            byte[] bytes = new byte[Differences.padded(hunk.lengthBytes())];
+            Hunk.predict(hunk.matches(), readerOf(ByteBuffer.wrap(vector.base())), bytes, hunk.lengthBytes());
+            codec.apply(arrayOf(hunk.data()), bytes, hunk.lengthBytes());
+            System.arraycopy(bytes, 0, body, (int) hunk.offset(), hunk.lengthBytes());
         }
         return body;
     }

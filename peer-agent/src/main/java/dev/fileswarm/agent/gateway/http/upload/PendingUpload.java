@@ -22,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One unfinished upload. No lock is held while a client is awaited, so a new connection takes over from a dead one. Thread-safe. */
-final class Part {
+final class PendingUpload {
     static final long UNKNOWN_LENGTH = -1;
 
     /** An upload keeps its room for so long after its client's last request or byte, and after a restart. */
@@ -54,7 +54,8 @@ final class Part {
     private volatile Instant lastActive;
     private volatile boolean isPaused;
 
-    private Part(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation) throws IOException {
+    private PendingUpload(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation)
+            throws IOException {
         this.drop = drop;
         this.file = file;
         this.path = path;
@@ -64,7 +65,7 @@ final class Part {
         this.lastActive = drop.now();
     }
 
-    static Part create(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation)
+    static PendingUpload create(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation)
             throws IOException {
         Files.createFile(file);
         try {
@@ -72,7 +73,7 @@ final class Part {
                 Files.writeString(
                         recordOf(file),
                         StoredJson.text(new Resumable(path.text(), length, BootId.current(), creation)));
-            return new Part(drop, file, path, length, creation);
+            return new PendingUpload(drop, file, path, length, creation);
         } catch (IOException e) {
             delete(file);
             throw e;
@@ -85,7 +86,7 @@ final class Part {
     }
 
     /** Empty unless an earlier run has left this file to be resumed. */
-    static Optional<Part> restore(Drop drop, Path file) throws Refusal, IOException {
+    static Optional<PendingUpload> restore(Drop drop, Path file) throws Refusal, IOException {
         Resumable stored =
                 StoredJson.readIfIntact(recordOf(file), Resumable.class).orElse(null);
         if (stored == null || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) return Optional.empty();
@@ -94,7 +95,7 @@ final class Part {
                 && findPlaced(drop, file, path).isEmpty()) return Optional.empty();
         Creation creation = Objects.requireNonNullElse(
                 stored.creation(), Creation.ofEarlierRelease(file.getFileName().toString(), path));
-        return Optional.of(new Part(drop, file, path, stored.length(), creation));
+        return Optional.of(new PendingUpload(drop, file, path, stored.length(), creation));
     }
 
     private static Path recordOf(Path file) {

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A range of the new body, as its differences from ranges of the base. Parts do not depend on each other.
+ * A range of the new body, as its differences from ranges of the base. Hunks do not depend on each other.
  *
  * @param offset in the new body, at the start of a block
  * @param data see {@link Differences}
  */
-record Part(long offset, int lengthBytes, List<DeltaBase.Match> matches, ByteBuffer data) {
+record Hunk(long offset, int lengthBytes, List<DeltaBase.Match> matches, ByteBuffer data) {
     /** "FSPATCH" and the format's number, with which a patch begins. */
     static final long MAGIC = 0x46_53_50_41_54_43_48_01L;
 
