@@ -201,6 +201,7 @@ public final class ArchivedVersion {
     }
 
     private AgentException wrongMap(VersionRecord.Content archived) {
-        return StoredObject.damaged(prefix.object(archived.scope(), archived.map()).path(), "import another version");
+        return StoredObject.damaged(
+                prefix.object(archived.scope(), archived.map()).path(), "import another version");
     }
 }

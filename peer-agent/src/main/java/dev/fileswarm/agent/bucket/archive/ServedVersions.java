@@ -166,7 +166,9 @@ final class ServedVersions {
         boolean isChange = record.derived() != null;
         ById providers = byId.computeIfAbsent(record, _ -> {
             BucketFiles files = new BucketFiles(
-                    sourceOf(record.contents().getFirst()), sourceOf(record.contents().getLast()), shared.cache());
+                    sourceOf(record.contents().getFirst()),
+                    sourceOf(record.contents().getLast()),
+                    shared.cache());
             Provider ofFiles =
                     new FileProvider(files, prefix.artifact(), record.scope(), /* isAnnounced= */ isChange).provider();
             shared.library().serve(ofFiles);

@@ -371,7 +371,8 @@ final class ChunkCache {
         Entry(ContentFolder files, ContentSource source) {
             int chunkCount = files.content().layout().chunkCount();
             this.files = files;
-            this.provider = new Provider(source, Provider.Reason.CACHE, files.content().scope());
+            this.provider =
+                    new Provider(source, Provider.Reason.CACHE, files.content().scope());
             this.stored = ChunkSet.none(chunkCount);
             this.overheadBytes = overheadOf(chunkCount);
         }

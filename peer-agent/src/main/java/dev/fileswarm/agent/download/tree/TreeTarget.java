@@ -68,8 +68,7 @@ import org.slf4j.LoggerFactory;
  * run continues the staged data. An existing folder is then updated file by file, under the lock of its working copy. An interruption can
  * leave it with files of both versions, and the next run completes the update. An invalid index discards the staged data.
  *
- * <p>A file that the user saves while the target is being changed is not lost: see {@link Supersession}. An update that runs by itself
- * first tries to look only at the changed paths, and starts again with all of them if that does not suffice.
+ * <p>A file that the user saves while the target is being changed is not lost: see {@link Supersession}.
  */
 @NullMarked
 public final class TreeTarget implements JobTarget {

@@ -111,7 +111,7 @@ public sealed interface Subscription {
     /** A server runs only in the process of {@code subscribe --run}, and the subscription ends with that. */
     WorkloadOptions workload();
 
-    /** Whether other programs can attach to the folder, to hold a version and to judge a switch. */
+    /** Whether other programs can attach to the folder, to keep a version and to judge a switch. */
     boolean attachable();
 
     /** The part of each version that is kept. */

@@ -75,7 +75,9 @@ public final class Library {
 
     /** Adds a provider without announcing it. */
     public synchronized void add(Provider provider) {
-        byContent.computeIfAbsent(provider.content(), _ -> new LinkedHashSet<>()).add(provider);
+        byContent
+                .computeIfAbsent(provider.content(), _ -> new LinkedHashSet<>())
+                .add(provider);
         byReason.computeIfAbsent(provider.reason(), _ -> new LinkedHashSet<>()).add(provider);
     }
 

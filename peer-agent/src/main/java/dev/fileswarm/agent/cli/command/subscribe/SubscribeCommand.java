@@ -110,7 +110,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
 
     @Option(
             names = "--attachable",
-            description = "Let pods and other accounts attach to DIR, to hold a version and run their own hooks.")
+            description = "Let pods and other accounts attach to DIR, to keep a version and run their own hooks.")
     boolean attachable;
 
     @Mixin
