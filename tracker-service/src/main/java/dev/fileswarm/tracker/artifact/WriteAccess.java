@@ -31,6 +31,11 @@ public class WriteAccess {
                 .isPresent();
     }
 
+    /** Whether the caller may steer an artifact's rollouts, and see why its subscribers and archives have failed. */
+    public boolean mayControl(Caller caller, ArtifactId artifact) {
+        return caller.operator() || mayWrite(caller, artifact);
+    }
+
     /** Whether the member is the artifact's owner, is listed as a writer, or has proved a listed key. */
     public boolean mayWrite(PeerInfo member, ArtifactId id) {
         return author(member, id).isPresent();

@@ -4,6 +4,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactIds;
 import dev.fileswarm.tracker.artifact.ReadAccess;
+import dev.fileswarm.tracker.artifact.WriteAccess;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -16,6 +17,7 @@ import dev.fileswarm.tracker.shared.Page;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -33,13 +35,16 @@ class ArchiveController {
     private final Archives archives;
     private final Peers peers;
     private final ReadAccess access;
+    private final WriteAccess writeAccess;
     private final Blocks blocks;
     private final Limits limits;
 
-    ArchiveController(Archives archives, Peers peers, ReadAccess access, Blocks blocks, Limits limits) {
+    ArchiveController(
+            Archives archives, Peers peers, ReadAccess access, WriteAccess writeAccess, Blocks blocks, Limits limits) {
         this.archives = archives;
         this.peers = peers;
         this.access = access;
+        this.writeAccess = writeAccess;
         this.blocks = blocks;
         this.limits = limits;
     }
@@ -52,7 +57,14 @@ class ArchiveController {
     @GetMapping
     Page<ArchiveView> list(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
         ArtifactId artifact = ArtifactIds.of(owner, name);
-        return new Page<>(archives.of(artifact, access.requireVisible(caller, artifact), blocks.sightOf(caller)), null);
+        List<ArchiveView> views =
+                archives.of(artifact, access.requireVisible(caller, artifact), blocks.sightOf(caller));
+        if (writeAccess.mayControl(caller, artifact)) return new Page<>(views, null);
+        return new Page<>(
+                views.stream()
+                        .map(view -> caller.is(new PeerName(view.peer())) ? view : view.withoutReasons())
+                        .toList(),
+                null);
     }
 
     @Operation(

@@ -22,4 +22,15 @@ public record ArchiveView(
         String tag,
 
         @Schema(requiredMode = REQUIRED, description = "From its last report.")
-        List<ArchiveReport.Version> versions) {}
+        List<ArchiveReport.Version> versions) {
+    /** A reason can name the archive's bucket, and the accounts and roles in the store's answer. */
+    ArchiveView withoutReasons() {
+        List<ArchiveReport.Version> bare = versions.stream()
+                .map(version -> version.reason() == null
+                        ? version
+                        : new ArchiveReport.Version(
+                                version.number(), version.state(), version.attempt(), SubscriberView.WITHHELD))
+                .toList();
+        return new ArchiveView(peer, online, recovering, tag, bare);
+    }
+}

@@ -135,7 +135,7 @@ class RolloutController {
             Caller caller) {
         State wanted = state == null ? null : State.valueOf(state.toUpperCase(Locale.ROOT));
         TagId id = visible(TagId.of(owner, name, tag), caller);
-        boolean controls = controls(caller, id);
+        boolean controls = access.mayControl(caller, id.artifact());
         return queries.subscribers(
                 id, wanted, after, limit, blocks.sightOf(caller), peer -> controls || caller.is(peer));
     }
@@ -199,12 +199,8 @@ class RolloutController {
         return rollout;
     }
 
-    private boolean controls(Caller caller, TagId id) {
-        return caller.operator() || access.mayWrite(caller, id.artifact());
-    }
-
     private void requireControl(Caller caller, TagId id, String verb) {
-        if (!controls(caller, id)) {
+        if (!access.mayControl(caller, id.artifact())) {
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED,
                     "Only '" + id.artifact().owner() + "', the artifact's writers and operators can " + verb

@@ -70,7 +70,7 @@ record SubscriberView(
         @Nullable Attachments attachments,
         @Nullable Health health) {
     private static final String NO_CANARY = "waits for a canary with a hook";
-    private static final String WITHHELD = "only the owner, the writers and the operator can see the reason";
+    static final String WITHHELD = "only the owner, the writers and the operator can see the reason";
 
     static SubscriberView of(
             Subscriber subscriber,

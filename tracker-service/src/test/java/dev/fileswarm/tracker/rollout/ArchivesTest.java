@@ -49,6 +49,22 @@ class ArchivesTest extends RolloutFixture {
     }
 
     @Test
+    void another_reader_sees_that_an_archive_has_failed_but_not_why() {
+        TestPeer vault = archive(body("owner", ann.name()));
+        start(1, Map.of());
+        String reason = "role/backup may not write to s3://acme-vault";
+        vault.api()
+                .send("PUT", path(), body("versions", List.of(body("number", 1, "state", "failed", "reason", reason))))
+                .is(204);
+
+        assertThat(ann.api().get(path()).is(200).json().toString()).contains(reason);
+        assertThat(vault.api().get(path()).is(200).json().toString()).contains(reason);
+        assertThat(peer("web").api().get(path()).is(200).json().toString())
+                .contains("failed")
+                .doesNotContain("acme-vault");
+    }
+
+    @Test
     void only_an_archive_can_follow_all_tags() {
         TestRollout.subscribe(peer("web"), ann.name() + "/model:*").isProblem(400, "validation-failed");
     }
