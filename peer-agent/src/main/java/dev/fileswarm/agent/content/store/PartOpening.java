@@ -79,7 +79,7 @@ record PartOpening(
         SteadyFile file =
                 isThere ? SteadyFile.openForWriting(names.data()) : SteadyFile.create(names.data(), umask.forNewFile());
         try {
-            PartData data = new SingleFileData(names.data(), file, new Writeback());
+            PartData data = new SingleFileData(names.data(), file, new BulkWriter(new Writeback()));
             long foundBytes = file.size();
             ChunkSet trusted = foundBytes == content.sizeBytes()
                     ? map.trusted(data.mark())

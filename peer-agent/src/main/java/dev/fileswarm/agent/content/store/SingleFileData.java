@@ -11,17 +11,16 @@ import org.jspecify.annotations.NullMarked;
 
 /** The bytes of an unfinished download in one file of the final size. */
 @NullMarked
-record SingleFileData(Path path, SteadyFile file, Writeback writeback) implements PartData {
+record SingleFileData(Path path, SteadyFile file, BulkWriter writer) implements PartData {
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
+        writer.beforeRead();
         file.read(into, offset);
     }
 
     @Override
     public void write(ByteBuffer data, long offset) throws IOException {
-        int lengthBytes = data.remaining();
-        file.write(data, offset);
-        writeback.written(path, offset, lengthBytes);
+        writer.writeLarge(/* fileNumber= */ 0, file, data, offset);
     }
 
     @Override
@@ -36,7 +35,7 @@ record SingleFileData(Path path, SteadyFile file, Writeback writeback) implement
 
     @Override
     public boolean isHealthy() {
-        return writeback.isHealthy();
+        return writer.writeback().isHealthy();
     }
 
     @Override
@@ -51,7 +50,7 @@ record SingleFileData(Path path, SteadyFile file, Writeback writeback) implement
 
     @Override
     public void finishOver(Path target, SteadyFile.Renaming replacing) throws IOException {
-        writeback.await();
+        writer.writeback().await();
         Disk.current().makeDense(path);
         // It may have been kept private for a file that has been deleted since.
         if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.disk.Syncer;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import java.io.EOFException;
@@ -32,8 +33,8 @@ public final class SteadyFile implements AutoCloseable {
     private final Set<OpenOption> options;
     private final Object fileKey;
 
-    /** Guarded by openLock. */
-    private Path path;
+    /** Changed under openLock. */
+    private volatile Path path;
 
     /** Changed under openLock. */
     private volatile FileChannel channel;
@@ -131,6 +132,15 @@ public final class SteadyFile implements AutoCloseable {
         });
     }
 
+    Path path() {
+        return path;
+    }
+
+    /** Opens this file once more, for writes that bypass the page cache. */
+    FileChannel openDirect() throws IOException {
+        return requireSameFile(Disk.current().openDirect(path));
+    }
+
     long size() throws IOException {
         return perform(FileChannel::size);
     }
@@ -199,12 +209,17 @@ public final class SteadyFile implements AutoCloseable {
     private void reopen(FileChannel broken) throws IOException {
         synchronized (openLock) {
             if (channel != broken || closed) return;
-            FileChannel again = FileChannel.open(path, options);
-            if (fileKey != null && !fileKey.equals(keyOf(path))) {
-                again.close();
-                throw new FileSystemException(path.toString(), null, "it was replaced by another file");
-            }
-            channel = again;
+            channel = requireSameFile(FileChannel.open(path, options));
+        }
+    }
+
+    private FileChannel requireSameFile(FileChannel again) throws IOException {
+        try {
+            if (fileKey == null || fileKey.equals(keyOf(path))) return again;
+            throw new FileSystemException(path.toString(), null, "it was replaced by another file");
+        } catch (IOException e) {
+            again.close();
+            throw e;
         }
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.StagedTree;
 import dev.fileswarm.agent.download.partial.UnfinishedFiles;
 import dev.fileswarm.agent.download.transfer.FetchReports;
 import dev.fileswarm.agent.download.transfer.JobControl;
@@ -109,6 +110,7 @@ public final class TreeFetcher {
         history.make(request, update.written().bytesOf(index) - unfinished.receivedBytes(request), update.plan());
         PartFile part = unfinished.open(
                 request, new StagingOpener(request, indexes, update), job.isAwaited(), job.cancellable(listener));
+        if (request.destination().staysCached()) ((StagedTree) part.data()).keepCached();
         List<Library.Registration> served = new ArrayList<>();
         AtomicLong cutListWireBytes = new AtomicLong();
         boolean isPlacing = false;

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.platform.disk;
 
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
@@ -11,6 +13,9 @@ import java.util.NavigableMap;
  * always safe: a file has no holes, it cannot be cloned, and another machine may change it. Thread-safe.
  */
 public interface Disk {
+    /** What the offset, the length and the address of a direct write must be a multiple of. */
+    int DIRECT_ALIGNMENT_BYTES = 4096;
+
     /** A rename or a deletion. */
     interface Change {
         void run() throws IOException;
@@ -79,6 +84,16 @@ public interface Disk {
     /** Opens a file that may be renamed and deleted while it is open. A writable one is created if it is missing. */
     default SeekableFile open(Path file, boolean isWritable) throws IOException {
         return new JdkFile(file, isWritable);
+    }
+
+    /** Whether a file's writes can go straight to a local disk, in the form in which the file system would store them anyway. */
+    default boolean hasDirectWrites(Path file) {
+        return false;
+    }
+
+    /** Opens an existing file for such writes. Follows no link. */
+    default FileChannel openDirect(Path file) throws IOException {
+        throw new FileSystemException(file.toString(), null, "this system has no direct writes");
     }
 
     /** Where the lock on a file starts, which reaches to {@link Long#MAX_VALUE}. Such a lock keeps no reader from the file's bytes. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -24,6 +25,9 @@ final class LinuxDisk implements Disk {
 
     private static final String BOOT_ID = "/proc/sys/kernel/random/boot_id";
     private static final Set<String> LOCAL_TYPES = Set.of("btrfs", "ext4", "f2fs", "overlay", "tmpfs", "xfs", "zfs");
+
+    /** Btrfs, F2FS and ZFS may compress in the page cache, and tmpfs is nothing else. */
+    private static final Set<String> DIRECT_TYPES = Set.of("ext4", "overlay", "xfs");
 
     /** PATH_MAX without the terminator. */
     private static final int MAX_PATH_BYTES = 4095;
@@ -60,14 +64,28 @@ final class LinuxDisk implements Disk {
     }
 
     @Override
+    public boolean hasDirectWrites(Path file) {
+        return hasType(file, DIRECT_TYPES);
+    }
+
+    @Override
+    public FileChannel openDirect(Path file) throws IOException {
+        return DirectFiles.open(file);
+    }
+
+    @Override
     public long freeInodes(Path existing) {
         return Statvfs.freeInodes(existing);
     }
 
     @Override
     public boolean isLocal(Path folder) {
+        return hasType(folder, LOCAL_TYPES);
+    }
+
+    private static boolean hasType(Path path, Set<String> types) {
         try {
-            return LOCAL_TYPES.contains(Files.getFileStore(folder).type());
+            return types.contains(Files.getFileStore(path).type());
         } catch (IOException e) {
             return false; // the mount is not listed, as in a chroot
         }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
  * @param delete true to remove a folder's files that the version lacks; null otherwise
  * @param takesHistory true if history may give up the files of the past day for it; null otherwise
+ * @param keepsCached true if a program loads the files next, so that they should stay in the page cache; null otherwise
  */
 @NullMarked
 public record FetchTarget(
@@ -30,10 +31,12 @@ public record FetchTarget(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean delete,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean takesHistory) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean takesHistory,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean keepsCached) {
     public FetchTarget(
             String folder, String name, boolean force, @Nullable Umask umask, @Nullable String conflictLabel) {
-        this(folder, name, force, umask, conflictLabel, null, null);
+        this(folder, name, force, umask, conflictLabel, null, null, null);
     }
 
     public FetchTarget(Path folder, String name, boolean force) {
@@ -46,7 +49,7 @@ public record FetchTarget(
     }
 
     FetchTarget withUmask(Umask mask) {
-        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, takesHistory);
+        return new FetchTarget(folder, name, force, mask, conflictLabel, delete, takesHistory, keepsCached);
     }
 
     /** The same choices for another absolute path. */
@@ -58,19 +61,28 @@ public record FetchTarget(
                 umask,
                 conflictLabel,
                 delete,
-                takesHistory);
+                takesHistory,
+                keepsCached);
     }
 
     public FetchTarget forced() {
-        return new FetchTarget(folder, name, true, umask, null, delete, takesHistory);
+        return new FetchTarget(folder, name, true, umask, null, delete, takesHistory, keepsCached);
     }
 
     public FetchTarget deleting() {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, true, takesHistory);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, true, takesHistory, keepsCached);
     }
 
     public FetchTarget takingHistory() {
-        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, true);
+        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, true, keepsCached);
+    }
+
+    public FetchTarget keptCached() {
+        return new FetchTarget(folder, name, force, umask, conflictLabel, delete, takesHistory, true);
+    }
+
+    public boolean staysCached() {
+        return Boolean.TRUE.equals(keepsCached);
     }
 
     public boolean mayTakeHistory() {
@@ -83,6 +95,7 @@ public record FetchTarget(
 
     /** The same for an update that keeps the conflicting files of this user under other names. */
     public FetchTarget keepingBoth(String user) {
-        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete, takesHistory);
+        return new FetchTarget(
+                folder, name, false, umask, new PeerName(user).value(), delete, takesHistory, keepsCached);
     }
 }

@@ -49,13 +49,15 @@ final class SnapshotWriter implements Closeable {
     private final Source source;
     private final SnapshotTarget target;
     private final FileIdentityTable identities;
-    private final BulkWriter writer = new BulkWriter();
+    private final BulkWriter writer;
 
     SnapshotWriter(Source source, SnapshotTarget target) throws IOException {
         if (Files.exists(target.root(), LinkOption.NOFOLLOW_LINKS))
             throw new FileAlreadyExistsException(target.root().toString());
         this.source = source;
         this.target = target;
+        this.writer = new BulkWriter(target.writeback());
+        writer.keepCached(); // it is served next, and reading it back would cost what direct writes save
         this.identities = FileIdentityTable.open(target.identities());
     }
 
@@ -125,21 +127,17 @@ final class SnapshotWriter implements Closeable {
     final class OpenFile implements Closeable {
         private final int number;
         private final Path original;
-        private final Path path;
         private final SteadyFile file;
 
         private OpenFile(TreeEntry.File entry) throws IOException {
             this.number = entry.number();
             this.original = source.locate(entry.path());
-            this.path = locate(entry);
-            this.file = SteadyFile.openForWriting(path);
+            this.file = SteadyFile.openForWriting(locate(entry));
         }
 
         void write(ByteBuffer bytes, long offset) throws IOException {
-            int lengthBytes = bytes.remaining();
-            evictOriginalBefore(offset + lengthBytes);
-            writer.write(number, file, bytes, offset);
-            target.writeback().written(path, offset, lengthBytes);
+            evictOriginalBefore(offset + bytes.remaining());
+            writer.writeLarge(number, file, bytes, offset);
         }
 
         /** Only the copy is served, so the original's pages make room for it. A span is read in order, so they have been read. */

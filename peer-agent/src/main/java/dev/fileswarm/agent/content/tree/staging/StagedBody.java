@@ -47,8 +47,7 @@ final class StagedBody {
     private final PathFilter written;
     private final Spill spill;
     private final KeptData keptData;
-    private final BulkWriter writer = new BulkWriter();
-    private final Writeback writeback = new Writeback();
+    private final BulkWriter writer = new BulkWriter(new Writeback());
     private final ProvenFiles proven = new ProvenFiles();
 
     /** By file number; a resumed staging folder has all its files. */
@@ -93,16 +92,19 @@ final class StagedBody {
     }
 
     private void writeStaged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-        int lengthBytes = part.remaining();
         try (SteadyFile opened = StagedFiles.open(path, file, wasCreated(file))) {
-            writer.write(file.number(), opened, part, fileOffset);
+            if (file.isLarge()) writer.writeLarge(file.number(), opened, part, fileOffset);
+            else writer.writeSmall(opened, part, fileOffset);
         }
         markCreated(file);
-        if (file.isLarge()) writeback.written(path, fileOffset, lengthBytes);
     }
 
     Writeback writeback() {
-        return writeback;
+        return writer.writeback();
+    }
+
+    void keepCached() {
+        writer.keepCached();
     }
 
     private void compareWithKept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
@@ -116,6 +118,7 @@ final class StagedBody {
     }
 
     void read(ByteBuffer into, long offset) throws IOException {
+        writer.beforeRead();
         FileAccess readStaged = (path, _, fileOffset, part) -> SteadyFile.readOnce(path, part, fileOffset);
         access(into, offset, readStaged, keptData::read, spill::read);
     }

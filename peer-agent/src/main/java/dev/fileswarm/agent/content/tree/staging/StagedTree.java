@@ -170,6 +170,11 @@ public final class StagedTree implements PartData {
         return byId;
     }
 
+    /** Leaves the files in the page cache, for a program that loads them next. */
+    public void keepCached() {
+        body.keepCached();
+    }
+
     /** The block hashes and identities, from {@link #finish} until {@link #close}. It has no index. */
     public TreeMetadata metadata() {
         return staging.metadata();

@@ -316,7 +316,10 @@ public final class VersionStore {
                 /* force= */ true,
                 umask(),
                 null);
-        return new FetchRequest.Tree(version.body().toString(), tree, target, options);
+        boolean isLoadedNext =
+                subscription.attachable() || subscription.workload().judgesSwitches();
+        return new FetchRequest.Tree(
+                version.body().toString(), tree, isLoadedNext ? target.keptCached() : target, options);
     }
 
     private FetchReport fetch(FetchRequest request, Downloader downloader)

@@ -30,8 +30,11 @@ final class WriteBehind {
     /** What may wait beyond that, for all links together. It lets a reader go on while a worker is descheduled for some milliseconds. */
     private static final Semaphore SPARE_BYTES = new Semaphore(6 << 20);
 
-    /** Half of the cores, since receiving and decrypting cost as much as this work. */
-    private static final int MAX_WORKERS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
+    /**
+     * One for each of the largest frames that may wait. Small files are then created side by side, and the workers that wait for a direct
+     * write leave the cores to those that hash the next batch.
+     */
+    private static final int MAX_WORKERS = 28;
 
     /** For layouts with tiny chunks. */
     private static final int MAX_WAITING_PIECES = 256;

@@ -9,8 +9,8 @@ import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.disk.CachedPages;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +38,8 @@ class SourceEvictionTest extends ScanFixture {
 
         push(new SnapshotTarget(snapshot, folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing()));
 
-        assertThat(cachedBytes(source)).isLessThan(SIZE_BYTES / 2);
-        assertThat(cachedBytes(snapshot)).isGreaterThan(SIZE_BYTES / 2);
+        assertThat(CachedPages.mebibytesOf(source)).isLessThan(SIZE_BYTES / MIB / 2);
+        assertThat(CachedPages.mebibytesOf(snapshot)).isGreaterThan(SIZE_BYTES / MIB / 2);
         assertThat(Files.mismatch(source, snapshot)).isEqualTo(-1);
     }
 
@@ -47,22 +47,11 @@ class SourceEvictionTest extends ScanFixture {
     void a_source_without_a_snapshot_stays_cached() throws Exception {
         push(null);
 
-        assertThat(cachedBytes(source)).isGreaterThan(SIZE_BYTES / 2);
+        assertThat(CachedPages.mebibytesOf(source)).isGreaterThan(SIZE_BYTES / MIB / 2);
     }
 
     private void push(SnapshotTarget snapshot) throws Exception {
         TreeMetadata into = new TreeMetadata(folder.resolve("push"));
         TreeScanner.scanForPush(source, ScanOptions.DEFAULT, into, null, snapshot, HashProgress.NONE);
-    }
-
-    private static long cachedBytes(Path path) throws IOException {
-        try (Arena arena = Arena.ofConfined();
-                FileChannel file = FileChannel.open(path)) {
-            long cached = 0;
-            for (long offset = 0; offset < SIZE_BYTES; offset += MIB) {
-                if (file.map(FileChannel.MapMode.READ_ONLY, offset, MIB, arena).isLoaded()) cached += MIB;
-            }
-            return cached;
-        }
     }
 }
