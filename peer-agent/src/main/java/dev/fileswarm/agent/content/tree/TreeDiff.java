@@ -25,7 +25,7 @@ public final class TreeDiff extends Lookahead<TreeDiff.Change> {
     private @Nullable EntryPair following;
 
     private TreeDiff(TreeIndex before, TreeIndex after) {
-        pairs = EntryPair.of(before.entries(), after.entries()).iterator();
+        pairs = after.changesSince(before).iterator();
         following = pairs.hasNext() ? pairs.next() : null;
     }
 
@@ -40,7 +40,6 @@ public final class TreeDiff extends Lookahead<TreeDiff.Change> {
         while (following != null) {
             EntryPair pair = following;
             following = pairs.hasNext() ? pairs.next() : null;
-            if (pair.isUnchanged()) continue;
             TreeEntry entry = pair.any();
             if (pair.former() != null && pair.next() != null) return new Change(Kind.CHANGED, entry, pair.former());
             boolean hasEntries =

@@ -161,7 +161,8 @@ public final class TreeIndex implements AutoCloseable {
 
     /** All entries in index order. An iterator needs no closing. */
     public Iterable<TreeEntry> entries() {
-        return entries(_ -> true);
+        if (subtree == null) return entries(_ -> true);
+        return subtree.isFile() ? List.of(subtree.inner(subtree.root())) : () -> entriesFrom("", STREAM_BUFFER_BYTES);
     }
 
     /** All folders and links, and the files with these numbers. */
@@ -199,10 +200,14 @@ public final class TreeIndex implements AutoCloseable {
         return select(IndexReader::startsSegment, this::fileOf);
     }
 
-    /** The entries that differ from those of another tree, in index order. Neither index may be a view. */
+    /** The entries that differ from those of another tree, in index order. */
     public Iterable<EntryPair> changesSince(TreeIndex former) {
-        if (subtree != null || former.subtree != null) throw new IllegalStateException("views cannot be compared");
-        return () -> new IndexChanges(former.streamReader(), streamReader());
+        if (subtree == null && former.subtree == null)
+            return () -> new IndexChanges(former.streamReader(), streamReader());
+        return () -> StreamSupport.stream(
+                        EntryPair.of(former.entries(), entries()).spliterator(), false)
+                .filter(pair -> !pair.isUnchanged())
+                .iterator();
     }
 
     /** Null if it is outside this view. */
