@@ -337,9 +337,9 @@ final class SyncLoop implements SyncSession.Host {
 
     private boolean isUnwatched(Path location) {
         SyncSession open = session;
-        return open != null
-                && !location.equals(record.folder())
-                && open.disk.isUnwatched(PathNames.current().treePath(record.folder(), location), open::isTracked);
+        if (location.equals(record.folder())) return false;
+        String path = PathNames.current().treePath(record.folder(), location);
+        return path.startsWith(OwnFiles.SYNC_PREFIX) || (open != null && open.disk.isUnwatched(path, open::isTracked));
     }
 
     private void runAndClose() {

@@ -13,12 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /** Computes standard-layout content ids from bytes that arrive in order. Reusable; not thread-safe. */
 @NullMarked
 public final class StreamHasher {
+    private static final int FIRST_READ_BYTES = 8 << 10;
     private static final int READ_BYTES = 4 * ChunkLayout.BLOCK_BYTES;
 
     private final Sha256 block = new Sha256();
     private final MerkleBuilder tree = new MerkleBuilder();
     private final byte[] leaf = new byte[Digest.BYTES];
-    private final byte[] buffer = new byte[READ_BYTES];
+
+    /** Starts small, since many hashers serve for one small file, or read none. */
+    private byte[] buffer = {};
+
     private long sizeBytes;
 
     public void update(byte[] bytes, int offset, int length) {
@@ -43,7 +47,11 @@ public final class StreamHasher {
     /** Hashes a whole file on the calling thread. After a failure the hasher must be discarded. */
     public ContentId hash(Path file, LinkOption... options) throws IOException {
         try (InputStream in = Files.newInputStream(file, options)) {
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) update(buffer, 0, count);
+            if (buffer.length == 0) buffer = new byte[FIRST_READ_BYTES];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                update(buffer, 0, count);
+                if (count == FIRST_READ_BYTES && buffer.length < READ_BYTES) buffer = new byte[READ_BYTES];
+            }
         }
         return finish();
     }

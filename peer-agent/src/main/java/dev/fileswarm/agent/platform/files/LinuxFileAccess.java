@@ -32,7 +32,7 @@ final class LinuxFileAccess extends PosixFileAccess {
     }
 
     @Override
-    public OptionalInt umask() {
+    OptionalInt readUmask() {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
                 if (line.startsWith(UMASK))
@@ -42,6 +42,6 @@ final class LinuxFileAccess extends PosixFileAccess {
         } catch (IOException e) {
             // /proc is not mounted
         }
-        return super.umask();
+        return super.readUmask();
     }
 }

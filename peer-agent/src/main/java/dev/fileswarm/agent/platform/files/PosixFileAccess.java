@@ -148,12 +148,14 @@ class PosixFileAccess implements FileAccess {
     /** Asks a shell, which inherits the umask. One answer is enough, since Java cannot change it. */
     @Override
     public OptionalInt umask() {
-        if (umask.isEmpty()) {
-            umask = Utility.run("umask").orElse(List.of()).stream()
-                    .filter(text -> text.matches("[0-7]{1,4}"))
-                    .mapToInt(text -> Integer.parseInt(text, 8))
-                    .findAny();
-        }
+        if (umask.isEmpty()) umask = readUmask();
         return umask;
+    }
+
+    OptionalInt readUmask() {
+        return Utility.run("umask").orElse(List.of()).stream()
+                .filter(text -> text.matches("[0-7]{1,4}"))
+                .mapToInt(text -> Integer.parseInt(text, 8))
+                .findAny();
     }
 }

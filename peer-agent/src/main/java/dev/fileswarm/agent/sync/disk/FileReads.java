@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.HashedFile;
+import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
@@ -24,6 +25,7 @@ import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,9 +35,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -48,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileReads implements AutoCloseable {
     private static final String CHANGING = "it keeps changing";
     private static final int MAX_BATCH = 1_000;
+    private static final int MIN_PARALLEL_ROWS = 32;
 
     /** Gets each result, on any thread. */
     public interface Listener {
@@ -143,25 +148,52 @@ public final class FileReads implements AutoCloseable {
     private Map<PathRow, Local> read(List<PathRow> rows, Lane lane) throws InterruptedException {
         IncompleteFiles incomplete = new IncompleteFiles();
         incomplete.expect(rows.stream().map(this::locate));
+        Map<PathRow, Local> unordered = new ConcurrentHashMap<>();
+        forEach(rows, row -> unordered.put(row, tryRead(row, incomplete, lane)));
         Map<PathRow, Local> results = new LinkedHashMap<>();
-        for (PathRow row : rows) {
-            try {
-                results.put(row, read(row, incomplete, lane));
-            } catch (IOException e) {
-                if (Thread.interrupted()) throw new InterruptedException("the sync has ended");
-                results.put(
-                        row,
-                        e instanceof NoSuchFileException
-                                ? Local.UNSEEN
-                                : blocked(Obstacles.unreadable(e), row.disk().identity()));
-            }
-        }
-        if (parts.isWriter.getAsBoolean()) keepBackPrivateFiles(results);
-        results.forEach((row, result) -> {
-            if (result.entry() instanceof PathEntry.File file && (parts.isWriter.getAsBoolean() && !row.isGuarded()))
+        for (PathRow row : rows) results.put(row, Objects.requireNonNull(unordered.get(row)));
+        if (!parts.isWriter.getAsBoolean()) return results;
+
+        keepBackPrivateFiles(results);
+        forEach(rows, row -> {
+            if (Objects.requireNonNull(results.get(row)).entry() instanceof PathEntry.File file && !row.isGuarded())
                 parts.cache.keep(file.content(), FileBytes.of(locate(row)), /* isOwn= */ isNews(row, file));
         });
         return results;
+    }
+
+    private interface RowWork {
+        void run(PathRow row) throws InterruptedException;
+    }
+
+    /** Works on many rows with every core. A few stay on the lane's thread, so that an interrupt reaches the hashing of a large file. */
+    private static void forEach(List<PathRow> rows, RowWork work) throws InterruptedException {
+        if (rows.size() < MIN_PARALLEL_ROWS) {
+            for (PathRow row : rows) work.run(row);
+            return;
+        }
+        try {
+            ParallelTasks.run("hash synced files", rows.iterator(), () -> row -> {
+                try {
+                    work.run(row);
+                } catch (InterruptedException e) {
+                    throw new InterruptedIOException(e.getMessage());
+                }
+            });
+        } catch (IOException interrupted) {
+            throw new InterruptedException(interrupted.getMessage());
+        }
+    }
+
+    private Local tryRead(PathRow row, IncompleteFiles incomplete, Lane lane) throws InterruptedException {
+        try {
+            return read(row, incomplete, lane);
+        } catch (IOException e) {
+            if (Thread.interrupted()) throw new InterruptedException("the sync has ended");
+            return e instanceof NoSuchFileException
+                    ? Local.UNSEEN
+                    : blocked(Obstacles.unreadable(e), row.disk().identity());
+        }
     }
 
     private Local read(PathRow row, IncompleteFiles incomplete, Lane lane) throws IOException, InterruptedException {

@@ -42,7 +42,7 @@ public final class IncompleteFiles {
         usage.expect(files);
     }
 
-    /** Says why a single file looks unfinished. */
+    /** Says why a single file looks unfinished. Several threads may call this at once. */
     public Optional<String> reasonFor(Path file) {
         String name = file.getFileName().toString();
         if (DOWNLOAD_SUFFIXES.contains(suffixOf(name))
@@ -74,11 +74,11 @@ public final class IncompleteFiles {
         return Files.exists(file.resolveSibling(".~lock." + file.getFileName() + "#"));
     }
 
-    private boolean isOpen(Path file) {
+    private synchronized boolean isOpen(Path file) {
         return usage.isOpenForWriting(file) == Answer.YES;
     }
 
-    public boolean isMapped(Path file) {
+    public synchronized boolean isMapped(Path file) {
         return usage.isMappedForWriting(file) == Answer.YES;
     }
 
