@@ -39,6 +39,9 @@ public final class WarmMain {
             Main.main(arguments.toArray(String[]::new));
             return;
         }
+        // Otherwise Java opens every jar on the class path to look for another provider, which takes a quarter of a
+        // command's time.
+        System.setProperty("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
         BooleanSupplier isSignalled = Farewell.prepareFor(Thread.currentThread());
         OptionalInt status = run(Path.of(words[0]), ACCEPT_TIMEOUT, Surroundings.ofProcess(new Fileswarm()), arguments);
         Farewell.isOver();

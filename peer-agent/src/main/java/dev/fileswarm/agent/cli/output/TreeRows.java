@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.output;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Prints the entries of a tree one at a time, since there may be millions. */
 @NullMarked
 public final class TreeRows {
+    private static final int SIZE_WIDTH = 10;
+
     private TreeRows() {}
 
     /**
@@ -31,7 +32,8 @@ public final class TreeRows {
             output.event("entry", fields);
         } else {
             String size = sizeBytes == null ? "-" : Sizes.of(sizeBytes);
-            output.line(String.format(Locale.ROOT, "%10s  %s", size, Printable.escaped(path + suffix)));
+            String padding = " ".repeat(Math.max(0, SIZE_WIDTH - size.length()));
+            output.line(padding + size + "  " + Printable.escaped(path + suffix));
         }
     }
 }

@@ -25,9 +25,14 @@ record Request(
         boolean isPerson,
         List<String> arguments,
         Map<String, String> environment) {
-    /** These neither read their input, start programs, lock files nor hold a tree's index. {@code packaging/lib/launch.sh} has the same list. */
-    static final List<String> COMMANDS =
-            List.of("get", "list", "pull", "push", "rollback", "rollout", "search", "status", "versions", "who");
+    private static final List<String> LOOKUPS = List.of(
+            "diff", "downloads", "list", "ls", "search", "shares", "status", "subscriptions", "versions", "who");
+
+    /** These neither read their input, start programs, lock files nor need much memory. {@code packaging/lib/launch.sh} has the same list. */
+    static final List<String> COMMANDS = Stream.concat(
+                    LOOKUPS.stream(), Stream.of("get", "pull", "push", "rollback", "rollout"))
+            .sorted()
+            .toList();
 
     /** A wait outlives the agent, and only {@code push} hands its wait back to the client. */
     private static final String WAIT_OPTION = "--(wait|watch)(=.*)?";
@@ -67,11 +72,13 @@ record Request(
 
     /** Whether the command changes nothing in the agent's process before its first checkpoint. */
     boolean isRepeatable() {
-        return switch (GlobalOptions.commandWord(arguments)) {
-            case "get", "list", "pull", "search", "status", "versions", "who" -> true;
-            case "rollout" -> !hasArgument("(?i)start");
-            case null, default -> false;
-        };
+        String command = GlobalOptions.commandWord(arguments);
+        return command != null
+                && switch (command) {
+                    case "get", "pull" -> true;
+                    case "rollout" -> !hasArgument("(?i)start");
+                    default -> LOOKUPS.contains(command);
+                };
     }
 
     private boolean hasArgument(String pattern) {

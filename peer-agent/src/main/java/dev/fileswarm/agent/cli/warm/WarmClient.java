@@ -26,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Has the agent run a command, and writes its output. The answer of a repeatable command is held back until it is complete, so that
- * the command can start over if the agent exits.
+ * the command can start over if the agent exits. A long answer is passed on as it comes.
  */
 public final class WarmClient {
+    static final int MAX_HELD_BYTES = 1 << 20;
+
     private final Connection agent;
     private final Surroundings surroundings;
     private final List<Message> held = new ArrayList<>(); // the relay's, until that has ended
+    private int heldBytes; // likewise
     private volatile boolean canStartOver;
     private volatile @Nullable String checkpoint;
 
@@ -138,8 +141,14 @@ public final class WarmClient {
 
     /** Notes that precede the answer pass at once. Later ones keep their place in it. */
     private void write(Message message) {
-        if (canStartOver && (message.kind() == Kind.OUT || !held.isEmpty())) held.add(message);
-        else stream(message.kind()).writeBytes(message.fields().getFirst().getBytes(StandardCharsets.ISO_8859_1));
+        String bytes = message.fields().getFirst();
+        if (canStartOver && (message.kind() == Kind.OUT || !held.isEmpty())) {
+            held.add(message);
+            heldBytes += bytes.length();
+            if (heldBytes > MAX_HELD_BYTES) writeHeld();
+        } else {
+            stream(message.kind()).writeBytes(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        }
     }
 
     private void flush(Kind kind) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.warm;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -20,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One command that runs in the agent, with its client's streams. It calls the local API like any command, so an interrupt never
@@ -39,6 +42,9 @@ final class WarmCommand {
     private volatile CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
 
     private volatile boolean isDisconnected;
+
+    /** The last message, if it is output. */
+    private volatile @Nullable Printed last;
 
     WarmCommand(Connection client) {
         this.client = client;
@@ -79,12 +85,46 @@ final class WarmCommand {
     }
 
     /** Ignores interrupts, as a write to a process's own stream does. Another thread sends, for the same reason. */
-    private void tell(Kind kind, String... fields) {
+    private void tell(Kind kind, Supplier<List<String>> fields) {
         room.acquireUninterruptibly();
         sender.execute(() -> {
-            client.send(kind, List.of(fields));
+            client.send(kind, fields.get());
             room.release();
         });
+    }
+
+    private void tell(Kind kind, String... fields) {
+        last = null;
+        tell(kind, () -> List.of(fields));
+    }
+
+    /** Output that waits for the sender. Later output joins it, so that a long listing does not cost a message for each line. */
+    private static final class Printed {
+        private static final int FULL_BYTES = 32 << 10;
+
+        private final Kind kind;
+
+        @GuardedBy("this")
+        private final StringBuilder latin1;
+
+        @GuardedBy("this")
+        private boolean isTaken;
+
+        Printed(Kind kind, String bytes) {
+            this.kind = kind;
+            this.latin1 = new StringBuilder(bytes);
+        }
+
+        synchronized boolean tryAppend(Kind stream, String bytes) {
+            if (isTaken || stream != kind || latin1.length() >= FULL_BYTES) return false;
+            latin1.append(bytes);
+            return true;
+        }
+
+        synchronized List<String> take() {
+            isTaken = true;
+            return List.of(latin1.toString());
+        }
     }
 
     private synchronized Optional<List<String>> ask(Kind kind, String... fields) {
@@ -154,7 +194,12 @@ final class WarmCommand {
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
-            tell(kind, new String(bytes, offset, length, StandardCharsets.ISO_8859_1));
+            String latin1 = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+            Printed waiting = last;
+            if (waiting != null && waiting.tryAppend(kind, latin1)) return;
+            Printed next = new Printed(kind, latin1);
+            last = next;
+            tell(kind, next::take);
         }
 
         @Override

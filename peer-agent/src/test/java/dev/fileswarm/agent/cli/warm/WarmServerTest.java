@@ -99,6 +99,28 @@ class WarmServerTest {
         assertThat(err).hasToString("true 57");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ls anna/model", "diff --patch a:v1 a:v2", "shares", "downloads", "subscriptions"})
+    void a_lookup_runs_in_the_agent(String line) throws Exception {
+        assertThat(run(line)).hasValue(0);
+    }
+
+    @Test
+    void a_long_answer_arrives_while_it_is_printed_and_both_streams_keep_their_order() throws Exception {
+        StringBuilder printed = new StringBuilder();
+        body = there -> {
+            for (int line = 0; printed.length() < 2 * WarmClient.MAX_HELD_BYTES; line++) {
+                (line % 1_000 == 999 ? there.err() : there.out()).print(line + "\n");
+                printed.append(line).append('\n');
+            }
+            there.err().flush(); // returns when the client has received all
+            return out.size() == printed.length() ? 0 : 1;
+        };
+
+        assertThat(run(user.surroundings(out, out), "ls anna/model")).hasValue(0);
+        assertThat(out.toString(StandardCharsets.UTF_8).contentEquals(printed)).isTrue();
+    }
+
     @Test
     void a_command_learns_at_once_that_its_pipe_is_closed() throws Exception {
         body = there -> {

@@ -172,14 +172,16 @@ public final class DiffCommand extends Command {
             throws AgentException, IOException, InterruptedException {
         Map<TreeDiff.Kind, Long> counts = new EnumMap<>(TreeDiff.Kind.class);
         for (TreeDiff.Kind kind : TreeDiff.Kind.values()) counts.put(kind, 0L);
-        Deque<TreeDiff.Change> unpatched = new ArrayDeque<>();
-        changes.forEachRemaining(change -> {
-            counts.merge(change.kind(), 1L, Long::sum);
-            if (patch) unpatched.add(change);
-            else if (output().isJson()) output().event("change", fields(change));
-            else output().line(line(change));
-        });
-        if (unpatched.isEmpty()) return counts;
+        if (!patch) {
+            changes.forEachRemaining(change -> {
+                counts.merge(change.kind(), 1L, Long::sum);
+                if (output().isJson()) output().event("change", fields(change));
+                else output().line(line(change));
+            });
+        }
+        if (!changes.hasNext()) return counts;
+        // A call that is repeated with another agent continues at the change that was being printed.
+        Deque<TreeDiff.Change> unpatched = new ArrayDeque<>(List.of(changes.next()));
         return agent().call(agent -> {
             PatchPrinter printer =
                     new PatchPrinter(invocation(), agent, FetchOptions.of(null, giveUpAfter, null), history);
@@ -188,6 +190,8 @@ public final class DiffCommand extends Command {
                 printer.print(change, fields(change), before, after)
                         .ifPresent(reason -> gaps.add(reason, change.entry().path()));
                 gaps.addEmptyFoldersOf(change);
+                counts.merge(change.kind(), 1L, Long::sum);
+                if (changes.hasNext()) unpatched.add(changes.next());
             }
             return counts;
         });
