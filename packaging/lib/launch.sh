@@ -63,7 +63,7 @@ launch_attach() {
 # Whether to offer the command to a running agent. Request.java has the same commands, and decides.
 may_run_warm() {
     case $command_word in
-        get | list | pull | push | rollback | rollout | search | status | versions | who) ;;
+        diff | downloads | get | list | ls | pull | push | rollback | rollout | search | shares | status | subscriptions | versions | who) ;;
         *) return 1 ;;
     esac
     case $user_options in *[!\ ]*) return 1 ;; esac
@@ -161,7 +161,7 @@ prepare_environment() {
     [ "${LC_ALL:-}" = "$1" ] || [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL="$1"
 }
 
-# Prints the options that make transfers faster on this machine.
+# Prints the options that make an agent faster or smaller on this machine.
 machine_options() {
     # Without SHA instructions, vectors hash several blocks at once. AVX-512 does so three times as fast as AVX2,
     # but Java leaves it unused on the first processors that had it.
@@ -173,6 +173,8 @@ machine_options() {
     esac
     # Huge pages save a tenth of a download's processor time.
     if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then echo -XX:+UseTransparentHugePages; fi
+    # glibc keeps the memory that the JIT compiler has freed. With another C library, this option prints a warning.
+    if grep -qsE '/libc(\.so\.6|-2\.)' /proc/self/maps; then echo -XX:TrimNativeHeapInterval=60000; fi
 }
 
 # agent_role ARGUMENT...: prints "daemon" for an agent that stays, "transfer" for a command that moves or hashes bytes itself,
