@@ -32,11 +32,11 @@ public final class WarmServer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(WarmServer.class);
     private static final String OFF = "FILESWARM_NO_WARM";
-    private static final long MIN_FREE_HEAP_BYTES = 96 << 20;
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     private final Home home;
     private final Program program;
+    private final HeapRoom heap = HeapRoom.ofProcess();
     private final List<String> traits = ProcessTraits.current();
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Thread acceptor = Supervisor.unstarted("accept commands", this::acceptAll);
@@ -94,9 +94,7 @@ public final class WarmServer implements AutoCloseable {
     }
 
     private boolean hasRoom() {
-        Runtime runtime = Runtime.getRuntime();
-        long freeBytes = runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
-        return clients.size() < MAX_COMMANDS && freeBytes >= MIN_FREE_HEAP_BYTES;
+        return clients.size() < MAX_COMMANDS && heap.isAvailable();
     }
 
     private static boolean isOwnUser(SocketChannel channel) {
