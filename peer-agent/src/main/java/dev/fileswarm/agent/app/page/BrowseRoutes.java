@@ -121,7 +121,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
 
     private List<TreeListing.Child> tree(TreeQuery query) throws AgentException, IOException, InterruptedException {
         try (TreeIndex index = openIndex(resolve(query.reference()))) {
-            return TreeListing.children(index.descendants(query.folder())::iterator, query.folder());
+            return TreeListing.children(() -> index.descendants(query.folder()).iterator(), query.folder());
         }
     }
 

@@ -83,6 +83,7 @@ public final class BulkWriter {
     }
 
     /** Call this before reading the files. The kernel reads ahead, and must not cache a range that is being written directly. */
+    @SuppressWarnings("LockNotBeforeTry") // taking the lock is the wait
     public void beforeRead() {
         trial.read();
         if (writingDirectly.getReadLockCount() == 0) return;
