@@ -84,9 +84,8 @@ final class DirectWriter {
         }
     }
 
-    /** Returns no writes when the thread is to end. */
-    @SuppressWarnings(
-            "WaitNotInLoop") // a spurious wakeup only ends the thread early, and the next write starts another
+    /** Returns no writes when the thread is to end. A spurious wakeup ends it early, and the next write starts another. */
+    @SuppressWarnings("WaitNotInLoop")
     private synchronized List<Write> nextBatch() {
         try {
             if (waiting.isEmpty()) wait(IDLE_MILLIS);

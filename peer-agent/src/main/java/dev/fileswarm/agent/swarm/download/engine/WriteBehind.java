@@ -9,7 +9,11 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
@@ -30,11 +34,23 @@ final class WriteBehind {
     /** What may wait beyond that, for all links together. It lets a reader go on while a worker is descheduled for some milliseconds. */
     private static final Semaphore SPARE_BYTES = new Semaphore(6 << 20);
 
+    /** Half of the cores. A virtual thread keeps its carrier while it waits for the disk, and the links need the other carriers. */
+    private static final int MAX_VIRTUAL_WORKERS =
+            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
+
     /**
-     * One for each of the largest frames that may wait. Small files are then created side by side, and the workers that wait for a direct
-     * write leave the cores to those that hash the next batch.
+     * Further workers, for all links together: one for each of the largest frames that may wait. They create small files side by side, and
+     * hash the next batch of direct writes while the others wait for the disk.
      */
-    private static final int MAX_WORKERS = 28;
+    private static final Semaphore SPARE_WORKERS = new Semaphore(27);
+
+    private static final Executor PLATFORM_THREADS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().name("fileswarm-blocks-", 0).daemon().factory());
 
     /** For layouts with tiny chunks. */
     private static final int MAX_WAITING_PIECES = 256;
@@ -64,7 +80,8 @@ final class WriteBehind {
     private final String threadName;
     private final Clock clock;
     private final Semaphore spareBytes;
-    private final int maxWorkers;
+    private final int maxVirtualWorkers;
+    private final Semaphore spareWorkers;
     private final TimeSpent worked;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progressed = lock.newCondition();
@@ -85,18 +102,23 @@ final class WriteBehind {
     @GuardedBy("lock")
     private int workers;
 
+    /** Those of the workers that are platform threads. */
+    @GuardedBy("lock")
+    private int borrowedWorkers;
+
     @GuardedBy("lock")
     private long idleSinceNanos;
 
     WriteBehind(String threadName, Clock clock) {
-        this(threadName, clock, SPARE_BYTES, MAX_WORKERS);
+        this(threadName, clock, SPARE_BYTES, MAX_VIRTUAL_WORKERS, SPARE_WORKERS);
     }
 
-    WriteBehind(String threadName, Clock clock, Semaphore spareBytes, int maxWorkers) {
+    WriteBehind(String threadName, Clock clock, Semaphore spareBytes, int maxVirtualWorkers, Semaphore spareWorkers) {
         this.threadName = threadName;
         this.clock = clock;
         this.spareBytes = spareBytes;
-        this.maxWorkers = maxWorkers;
+        this.maxVirtualWorkers = maxVirtualWorkers;
+        this.spareWorkers = spareWorkers;
         this.worked = new TimeSpent(clock);
         this.idleSinceNanos = clock.nanos();
     }
@@ -107,7 +129,7 @@ final class WriteBehind {
             try {
                 work.run(data.duplicate(), () -> {});
             } finally {
-                workOff();
+                workOff(/* isBorrowed= */ false);
             }
         } else {
             handOver(data, work);
@@ -129,17 +151,21 @@ final class WriteBehind {
     private void handOver(ByteBuffer data, Work work) {
         reserve(data.remaining());
         ByteBuffer copy = copyOf(data);
+        boolean isBorrowed;
         lock.lock();
         try {
             Piece piece = new Piece(copy, work, lastDone, new CompletableFuture<>());
             lastDone = piece.done();
             waiting.add(piece);
-            if (workers == maxWorkers) return;
+            isBorrowed = workers - borrowedWorkers == maxVirtualWorkers;
+            if (isBorrowed && !spareWorkers.tryAcquire()) return;
+            if (isBorrowed) borrowedWorkers++;
             addWorker();
         } finally {
             lock.unlock();
         }
-        Thread.ofVirtual().name(threadName).start(this::workOff);
+        if (isBorrowed) PLATFORM_THREADS.execute(() -> workOff(/* isBorrowed= */ true));
+        else Thread.ofVirtual().name(threadName).start(() -> workOff(/* isBorrowed= */ false));
     }
 
     @GuardedBy("lock")
@@ -200,9 +226,9 @@ final class WriteBehind {
         return worked.nanos();
     }
 
-    private void workOff() {
-        Piece piece = next(0);
-        while (piece != null) piece = next(run(piece));
+    private void workOff(boolean isBorrowed) {
+        Piece piece = next(0, isBorrowed);
+        while (piece != null) piece = next(run(piece), isBorrowed);
     }
 
     /** Returns the piece's size. */
@@ -219,11 +245,15 @@ final class WriteBehind {
     }
 
     /** Returns null when the caller has ceased to be a worker. */
-    private @Nullable Piece next(int doneBytes) {
+    private @Nullable Piece next(int doneBytes, boolean isBorrowed) {
         lock.lock();
         try {
             release(doneBytes);
             Piece piece = waiting.poll();
+            if (piece == null && isBorrowed) {
+                borrowedWorkers--;
+                spareWorkers.release();
+            }
             if (piece == null && --workers == 0) {
                 worked.end();
                 idleSinceNanos = clock.nanos();

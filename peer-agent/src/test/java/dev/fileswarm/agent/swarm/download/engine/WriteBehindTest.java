@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +23,8 @@ class WriteBehindTest {
 
     private final HandSetClock clock = new HandSetClock();
     private final Semaphore spareBytes = new Semaphore(2 * FRAME_BYTES);
-    private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes, WORKERS);
+    private final Semaphore spareWorkers = new Semaphore(WORKERS - 1);
+    private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes, 1, spareWorkers);
 
     @Test
     void who_had_nothing_to_do_works_itself_and_hands_over_what_follows_at_once() {
@@ -75,6 +77,25 @@ class WriteBehindTest {
     }
 
     @Test
+    void further_workers_are_borrowed_and_take_no_carrier_from_the_links() {
+        CountDownLatch disk = new CountDownLatch(1);
+        List<Boolean> areVirtual = new CopyOnWriteArrayList<>();
+
+        for (int number = 0; number < 2 * WORKERS; number++) {
+            behind.put(ByteBuffer.allocate(4), (_, _) -> {
+                if (disk.getCount() > 0) areVirtual.add(Thread.currentThread().isVirtual());
+                awaitQuietly(disk);
+            });
+        }
+        await().until(() -> areVirtual.size() >= WORKERS);
+        disk.countDown();
+        behind.drain();
+
+        assertThat(areVirtual).containsExactlyInAnyOrder(true, false, false, false);
+        assertThat(spareWorkers.availablePermits()).isEqualTo(WORKERS - 1);
+    }
+
+    @Test
     void the_caller_may_reuse_its_buffer_at_once() {
         CountDownLatch isReused = new CountDownLatch(1);
         List<Byte> seen = Collections.synchronizedList(new ArrayList<>());
@@ -94,7 +115,7 @@ class WriteBehindTest {
 
     @Test
     void a_slow_disk_holds_back_whoever_has_used_its_own_room_and_what_all_have_to_spare() throws InterruptedException {
-        WriteBehind other = new WriteBehind("other-blocks", clock, spareBytes, WORKERS);
+        WriteBehind other = new WriteBehind("other-blocks", clock, spareBytes, 1, spareWorkers);
         CountDownLatch disk = new CountDownLatch(1);
         AtomicInteger put = new AtomicInteger();
 
