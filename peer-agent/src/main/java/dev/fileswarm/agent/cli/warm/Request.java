@@ -40,7 +40,7 @@ record Request(
     private static final String COLD_ARGUMENT = String.join(
             "|",
             "--system(=.*)?", // starts a program
-            "--(dry-run|limit)(=.*)?", // may need much memory
+            "--(dry-run|limit|patch)(=.*)?", // may need much memory
             "--(keep|rollback-on-failure|wait-copies)(=.*)?", // must outlive the agent
             ".*(dev/(fd|std|tty)|proc/(thread-)?self).*"); // another file in each process
 

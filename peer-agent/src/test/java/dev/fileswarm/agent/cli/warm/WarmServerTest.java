@@ -100,7 +100,7 @@ class WarmServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ls anna/model", "diff --patch a:v1 a:v2", "shares", "downloads", "subscriptions"})
+    @ValueSource(strings = {"ls anna/model", "diff a:v1 a:v2", "shares", "downloads", "subscriptions"})
     void a_lookup_runs_in_the_agent(String line) throws Exception {
         assertThat(run(line)).hasValue(0);
     }
@@ -188,6 +188,7 @@ class WarmServerTest {
                 "rollout status a --watch",
                 "push /dev/fd/3",
                 "push a --dry-run",
+                "diff --patch a:v1 a:v2",
                 "push a --rollback-on-failure",
                 "list --limit 999999"
             })
