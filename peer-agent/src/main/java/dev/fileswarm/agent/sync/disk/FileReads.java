@@ -26,11 +26,13 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileReads implements AutoCloseable {
     private static final String CHANGING = "it keeps changing";
     private static final int MAX_BATCH = 1_000;
-    private static final int MIN_PARALLEL_ROWS = 32;
+    private static final int MIN_PARALLEL_FILES = 32;
 
     /** Gets each result, on any thread. */
     public interface Listener {
@@ -155,33 +157,44 @@ public final class FileReads implements AutoCloseable {
         if (!parts.isWriter.getAsBoolean()) return results;
 
         keepBackPrivateFiles(results);
-        forEach(rows, row -> {
-            if (Objects.requireNonNull(results.get(row)).entry() instanceof PathEntry.File file && !row.isGuarded())
-                parts.cache.keep(file.content(), FileBytes.of(locate(row)), /* isOwn= */ isNews(row, file));
-        });
+        cacheAll(results);
         return results;
     }
 
-    private interface RowWork {
-        void run(PathRow row) throws InterruptedException;
+    /** One thread tries all equal files, since the first of them may have changed by now. */
+    private void cacheAll(Map<PathRow, Local> results) throws InterruptedException {
+        Map<ContentId, List<Runnable>> copies = new LinkedHashMap<>();
+        results.forEach((row, result) -> {
+            if (!(result.entry() instanceof PathEntry.File file) || row.isGuarded()) return;
+            Runnable copy =
+                    () -> parts.cache.keep(file.content(), FileBytes.of(locate(row)), /* isOwn= */ isNews(row, file));
+            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(copy);
+        });
+        forEach(copies.values(), equal -> equal.forEach(Runnable::run));
     }
 
-    /** Works on many rows with every core. A few stay on the lane's thread, so that an interrupt reaches the hashing of a large file. */
-    private static void forEach(List<PathRow> rows, RowWork work) throws InterruptedException {
-        if (rows.size() < MIN_PARALLEL_ROWS) {
-            for (PathRow row : rows) work.run(row);
+    private interface Work<T> {
+        void run(T file) throws InterruptedException;
+    }
+
+    /** Works on many files with every core. A few stay on the lane's thread, so that an interrupt reaches the hashing of a large file. */
+    private static <T> void forEach(Collection<T> files, Work<T> work) throws InterruptedException {
+        if (files.size() < MIN_PARALLEL_FILES) {
+            for (T file : files) work.run(file);
             return;
         }
         try {
-            ParallelTasks.run("hash synced files", rows.iterator(), () -> row -> {
+            ParallelTasks.run("hash synced files", files.iterator(), () -> file -> {
                 try {
-                    work.run(row);
+                    work.run(file);
                 } catch (InterruptedException e) {
                     throw new InterruptedIOException(e.getMessage());
                 }
             });
-        } catch (IOException interrupted) {
-            throw new InterruptedException(interrupted.getMessage());
+        } catch (InterruptedIOException e) {
+            throw new InterruptedException(e.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
