@@ -118,8 +118,9 @@ class AgentUpgradeTest {
         }
     }
 
-    /** Lowers the revision in an address file, and returns what the file held. */
+    /** Lowers the revision in an address file, and returns what the file held. An agent of another release takes no warm commands. */
     private static String outdate(Path addressFile) throws IOException {
+        Files.deleteIfExists(HomeFile.AGENT_SOCKET.in(addressFile.getParent()));
         String current = Files.readString(addressFile);
         Files.writeString(
                 addressFile,
