@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +132,8 @@ final class Incoming implements Tag.Reader {
         } else if (isOwn) {
             table.update(_ -> state.counting(state.sent().after(edits, member.limits(), nowMillis), state.received()));
         } else if (version.mark() == SyncMark.NONE && !version.isRollback()) {
-            if (state.received().isExceededBy(edits, former.files(), member.limits(), nowMillis)) {
+            BooleanSupplier leavesNoFile = () -> Deletions.isEmptiedBy(edits, former.files());
+            if (state.received().isExceededBy(edits, leavesNoFile, member.limits(), nowMillis)) {
                 for (Edit edit : Deletions.droppedBy(edits))
                     table.put(table.get(edit.path()).with(PathRow.Hold.HELD).agreed());
             }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -216,15 +217,17 @@ final class Round {
                 .map(row -> new Edit(row.path(), row.head().entry(), row.disk().entry()))
                 .toList();
         TableState state = table.state();
-        // A member with a selection has emptied its folder when it has deleted the files that it had.
-        long files = state.selection().hasPatterns()
-                ? table.countFiles()
-                        - edits.stream().mapToLong(Edit::addedFiles).sum()
-                : Objects.requireNonNull(state.head()).files();
+        BooleanSupplier leavesNoFile = () -> state.selection().hasPatterns()
+                ? !table.hasFileInPart()
+                : Deletions.isEmptiedBy(
+                        edits, Objects.requireNonNull(state.head()).files());
         if (table.count(Obstacle.Reason.HELD_DELETION) == 0
                 && !state.sent()
                         .isExceededBy(
-                                edits, files, member.limits(), member.time().millis())) return;
+                                edits,
+                                leavesNoFile,
+                                member.limits(),
+                                member.time().millis())) return;
         for (Edit edit : Deletions.droppedBy(edits))
             table.put(table.get(edit.path()).with(PathRow.Hold.HELD));
     }

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +63,18 @@ public record Deletions(List<Integer> files, long sinceMillis) {
         return gone.isEmpty() ? NONE : new Deletions(List.copyOf(gone), since);
     }
 
-    /** Whether these edits need a confirmation, in a folder that has this many files before them. */
-    public boolean isExceededBy(Collection<Edit> edits, long filesBefore, Limits limits, long nowMillis) {
+    /** Whether a folder that has this many files has none after these edits. */
+    public static boolean isEmptiedBy(Collection<Edit> edits, long filesBefore) {
+        return filesBefore + edits.stream().mapToLong(Edit::addedFiles).sum() == 0;
+    }
+
+    /** Whether these edits need a confirmation. Whether they leave no file is asked only if they delete one. */
+    public boolean isExceededBy(Collection<Edit> edits, BooleanSupplier leavesNoFile, Limits limits, long nowMillis) {
         List<Edit> dropped = droppedBy(edits);
         if (dropped.isEmpty()) return false;
         return after(edits, limits, nowMillis).files.size() > limits.files()
                 || dropped.stream().mapToLong(edit -> -edit.addedBytes()).sum() > limits.bytes()
-                || filesBefore + edits.stream().mapToLong(Edit::addedFiles).sum() == 0;
+                || leavesNoFile.getAsBoolean();
     }
 
     private static Integer hashOf(@Nullable PathEntry entry) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -246,6 +247,20 @@ public final class PathTable implements TreeState {
     /** How many files on the disk have been hashed. */
     public long countFiles() {
         return storage.countKeys("o", "o" + LAST);
+    }
+
+    /** Whether the disk has a file that the patterns select. It walks all rows only if no such file has been hashed. */
+    public boolean hasFileInPart() {
+        Predicate<String> isInPart = path -> filter.selects(path, false);
+        return pathsAfter("o").map(key -> key.substring(2 * Long.BYTES)).anyMatch(isInPart)
+                || below("").filter(PathTable::isBlockedFile).map(PathRow::path).anyMatch(isInPart);
+    }
+
+    /** Whether a synced file is still there, but its content is unknown or cannot be published. */
+    private static boolean isBlockedFile(PathRow row) {
+        return row.base().entry() instanceof PathEntry.File
+                && row.disk().obstacle() != null
+                && !row.disk().isBlockedBy(Obstacle.Reason.IGNORED);
     }
 
     /** The new paths at which the file of a vacated base lies now. */

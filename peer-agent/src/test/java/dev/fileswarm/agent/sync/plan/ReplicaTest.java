@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.protocol.chain.PathEntry;
 import java.time.Duration;
@@ -287,6 +288,40 @@ class ReplicaTest extends TeamFixture {
 
         assertThat(folderOf(ben)).isEqualTo(DOCS + "readme=#3");
         assertThat(anna.table.count(Obstacle.Reason.HELD_DELETION)).isEqualTo(3);
+    }
+
+    private void letBenTakeOnlyTheDocs() {
+        ben.select(new PathSelection(List.of("docs"), List.of()));
+        team.settle();
+        anna.report();
+        ben.findKeeper();
+        ben.narrow();
+        team.settle();
+        assertThat(folderOf(ben)).doesNotContain("readme");
+    }
+
+    @Test
+    void a_part_is_not_empty_while_its_last_file_waits_to_be_hashed() {
+        letBenTakeOnlyTheDocs();
+        team.write(ben, "docs/draft");
+        ben.disk.set("docs/draft", SimulatedDisk.Trouble.UNFINISHED);
+        team.delete(ben, "docs/notes");
+        team.settle();
+
+        assertThat(folderOf(anna)).isEqualTo("docs=folder, docs/draft=#1, readme=#3");
+    }
+
+    @Test
+    void emptying_a_part_is_held_although_files_outside_it_remain() {
+        team.write(anna, ScanOptions.IGNORE_FILE);
+        letBenTakeOnlyTheDocs();
+        team.write(ben, "remarks");
+        team.settle();
+        team.delete(ben, "docs");
+        team.settle();
+
+        assertThat(waitingFor(ben, Obstacle.Reason.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
+        assertThat(folderOf(anna)).contains(DOCS);
     }
 
     @Test
