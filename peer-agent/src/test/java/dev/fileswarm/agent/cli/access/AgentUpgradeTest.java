@@ -66,6 +66,25 @@ class AgentUpgradeTest {
     }
 
     @Test
+    @Needs(Ability.PROCESS_DETAILS)
+    void stop_ends_a_background_agent_without_starting_a_new_one() throws Exception {
+        CommandLineRunner anna = homes.registered("anna");
+        Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
+        try {
+            succeed(anna, "offer", file.toString());
+            outdate(addressFile);
+
+            var stop = anna.run("stop", "--json");
+
+            assertThat(stop.out()).contains("\"stopped\":true");
+            assertThat(stop.err()).doesNotContain("restarting");
+            assertThat(LocalApiAddress.read(addressFile)).isEmpty();
+        } finally {
+            anna.endAgents();
+        }
+    }
+
+    @Test
     void the_background_agent_of_an_earlier_command_is_restarted() throws Exception {
         CommandLineRunner anna = homes.registered("anna");
         Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());

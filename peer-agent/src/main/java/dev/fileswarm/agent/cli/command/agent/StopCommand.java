@@ -25,9 +25,10 @@ public final class StopCommand extends Command {
         return ExitStatus.OK;
     }
 
-    /** An agent that cannot tell, such as one of another release, has to be stopped all the same. */
+    /** An agent that cannot tell has to be stopped all the same. Asking one of an earlier release would restart it. */
     private Optional<WatchReport> watches() {
         try {
+            if (invocation().agent().ofThisRelease().isEmpty()) return Optional.empty();
             return Optional.of(WatchReport.of(invocation()));
         } catch (IOException | CommandFailure e) {
             return Optional.empty();
