@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Shows the links of a home beside what it shares. */
@@ -45,9 +46,17 @@ record GuestLinkRows(Output output, List<GuestLink> links) {
                     + " until " + Times.local(link.expires().toString())));
         }
         if (!areOpen)
-            output.note(Advice.of("no link opens right now, because the gateway is not running; start it: ")
-                    .command("gateway --bind 0.0.0.0"));
+            output.note(Advice.of("no link opens right now, because no gateway is running at " + addresses()
+                            + "; start it, adding any options that it had: ")
+                    .command("gateway"));
         return Map.of("links", links.stream().map(RecordFields::of).toList());
+    }
+
+    private String addresses() {
+        return links.stream()
+                .map(link -> link.url().replaceFirst("/links/.*", ""))
+                .distinct()
+                .collect(Collectors.joining(" or "));
     }
 
     /** Says which links a command has ended since these were read, and returns their names. */

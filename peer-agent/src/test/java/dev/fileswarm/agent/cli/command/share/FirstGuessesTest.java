@@ -84,16 +84,20 @@ class FirstGuessesTest extends TwoWritersFixture {
     void links_are_not_said_to_open_without_a_gateway() throws Exception {
         CommandLineRunner dora = homes.online("dora");
         ok(dora.run("gateway", "--port", "0"));
-        ok(dora.run(
-                "link", "--upload", Files.createDirectory(folder.resolve("in")).toString()));
+        Ran link = dora.run(
+                "link", "--upload", Files.createDirectory(folder.resolve("in")).toString());
+        ok(link);
         assertThat(dora.run("shares").err()).contains(" opens uploads").doesNotContain("gateway");
 
         homes.stop(dora);
         homes.start(dora, "dora");
 
         assertThat(dora.run("shares").err())
-                .contains("no link opens right now", "fileswarm gateway")
-                .doesNotContain(" opens uploads");
+                .contains(
+                        "no link opens right now",
+                        "fileswarm gateway",
+                        URI.create(link.out().strip()).getAuthority())
+                .doesNotContain(" opens uploads", "0.0.0.0");
     }
 
     @Test
