@@ -65,7 +65,7 @@ class SyncPartsTest extends SyncFixture {
 
         select("ben", List.of(), List.of("sub"));
         awaitFiles("ben", "a.txt");
-        assertThat(folderOf("ben").resolve("sub")).doesNotExist();
+        await().untilAsserted(() -> assertThat(folderOf("ben").resolve("sub")).doesNotExist());
         assertThat(agents.agent("ben").history().usage().bytes()).isLessThan(5_000);
 
         assertThat(select("anna", List.of(), List.of("sub")).unshared().isNarrowing())
