@@ -40,7 +40,7 @@ def start_report(release: Release) -> dict[str, str]:
         write(report / name, f"{name} 1\n")
     (report / "salaries").chmod(0o600)
     (report / "interviews").chmod(0o700)
-    release.run("edda", "push", "report", "edda/report")
+    release.run("edda", "push", "report", "edda/report", "--allow", "salaries", "--allow", "interviews")
     release.run("edda", "writers", "edda/report", "add", "fritz")
     links = {
         "fixedFolder": link(release, "edda/report/figures"),

@@ -22,6 +22,7 @@ from typing import Any
 
 import archives
 import artifacts
+import chains
 import fleet
 import folders
 import history_and_links
@@ -127,9 +128,15 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
     add("operator", "GET", "/bans")
     for path in artifacts.rest_paths():
         add("finn", "GET", path)
-    scenarios = (fleet, archives, models, folders, working_copies, history_and_links, syncs)
+    scenarios = (fleet, archives, models, folders, working_copies, history_and_links, syncs, chains)
     for caller, path in (read for scenario in scenarios for read in scenario.rest_reads()):
         add(caller, "GET", path, without=("outdated", "unsearched"))
+    for name in (*syncs.CHAINS, *chains.CHAINS):
+        owner = name.partition("/")[0]
+        newest = add(owner, "GET", f"/artifacts/{name}/changes")["items"][0]["number"]
+        add(owner, "GET", f"/syncs/{name}/latest", without=("silent",))
+        for path in artifacts.version_paths({name: tuple(range(1, newest + 1))}):
+            add(owner, "GET", path)
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -172,6 +179,8 @@ def copy_state(output: Path) -> None:
             files[str(name)] = bytes(status.st_size) if is_filler else path.read_bytes()
             modified[str(name)] = status.st_mtime_ns
             entry |= {"inode": status.st_ino, "changedNanos": status.st_ctime_ns}
+        elif path.name == ".fileswarm-sync":  # a sync's table has the times of this folder
+            entry |= {"modifiedNanos": status.st_mtime_ns, "changedNanos": status.st_ctime_ns}
         attributes[str(name)] = entry
     recording = {
         "recordedAt": datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
@@ -214,6 +223,7 @@ def main() -> None:
     copy_chart_values(checkout, output)
     with release.tracker() as url:
         syncs.use_agents(release, url)
+        chains.use_agents(release, url)
         secrets = working_copies.use_agents(release, url) | history_and_links.use_agents(release, url)
         folders.use_agents(release, url)
         models.use_agents(release, url)
@@ -222,7 +232,7 @@ def main() -> None:
         write_json(output / "secrets.json", secrets | fleet.use_agents(release, url))
         use_agents(release, url)
         artifacts.use_agents(release, url)
-        scenarios = (syncs, working_copies, history_and_links, folders, models, archives, fleet)
+        scenarios = (syncs, chains, working_copies, history_and_links, folders, models, archives, fleet)
         peers = ["ann", "bob", *(peer for scenario in scenarios for peer in scenario.PEERS), "finn"]
         tokens = use_rest(release, url, peers)
         time.sleep(LEASE_SECONDS + 3)  # all peers are offline, so that no response depends on a lease

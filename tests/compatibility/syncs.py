@@ -1,50 +1,56 @@
 """The part of a recording with running syncs. ines owns three synced folders, and jon is a writer of each.
 
-thesis  v2 has changed the draft and deleted a file, and v4 has added jon's conflict copy of the notes. jon has the
-        budget open, so its change in v5 is deferred. The reader lena has a new file and a conflict copy of the draft.
-plans   kai has pushed v2, and has been offline since. ines has pushed v3 past that version.
+thesis  ines has changed the draft and deleted a file, and jon has added his conflict copy of the notes. jon has the
+        budget open, so its last change is deferred. The reader lena has a new file and a conflict copy of the draft.
+plans   kai has published a file, and has been offline since. ines lacks that file, and has published another one.
 photos  jon has deleted every file, and his sync holds that deletion.
+
+A sync decides how many versions it makes of these changes, so the scenario waits for files and states.
 """
 
 import json
 from pathlib import Path
 from typing import Any
 
-from artifacts import version_paths, write
+from artifacts import write
 from release import Release, wait_until
 
 PEERS = ("ines", "jon", "kai", "lena")
-VERSIONS = {"ines/thesis": (1, 2, 3, 4, 5), "ines/plans": (1, 2, 3), "ines/photos": (1,)}
+CHAINS = ("ines/thesis", "ines/plans", "ines/photos")
 
 
 def status(release: Release, peer: str, name: str) -> Any:
     watches = json.loads(release.run(peer, "status", "--json").splitlines()[-1])["watches"]
-    return next(watch for watch in watches if watch["artifact"] == f"ines/{name}")
+    return next(watch for watch in watches if watch["artifact"].endswith(f"/{name}"))
 
 
-def await_sync(release: Release, peer: str, name: str, version: int, state: str = "current", problem: str = "") -> None:
+def await_sync(release: Release, peer: str, name: str, state: str = "current", problem: str = "") -> None:
     def is_reached() -> bool:
         sync = status(release, peer, name)
-        return (sync["version"], sync["state"]) == (version, state) and problem in (sync.get("problem") or "")
+        return sync["state"] == state and problem in (sync.get("problem") or "")
 
-    wait_until(f"{name} to be {state} at v{version} on {peer}", is_reached)
+    wait_until(f"{name} to be {state} on {peer}", is_reached)
 
 
 def await_text(file: Path, text: str) -> None:
     wait_until(f"{text!r} in {file}", lambda: file.exists() and file.read_text() == text)
 
 
+def settle(release: Release, peer: str, name: str) -> None:
+    """Returns once the folder is current, and the online members have its changes."""
+    release.run(peer, "sync", name, "--wait")
+
+
 def share(release: Release, name: str, files: tuple[str, ...], writers: str, readers: str = "") -> None:
     for file in files:
         write(release.folder("ines") / name / file, f"{file} 1\n")
-    release.run("ines", "sync", name, "--with", writers, *(("--readers", readers) if readers else ()))
+    release.run("ines", "sync", name, "--with", writers, *(("--readers", readers) if readers else ()), "--wait")
     for peer in filter(None, [*writers.split(","), readers]):
-        release.run(peer, "sync", name, f"ines/{name}")
-        await_sync(release, peer, name, 1)
+        release.run(peer, "sync", name, f"ines/{name}", "--wait")
 
 
 def revise_thesis(release: Release) -> None:
-    """jon is offline, so ines pushes her notes before he can push his."""
+    """jon is offline, so ines publishes her notes before he can publish his."""
     ines, jon, lena = (release.folder(peer) / "thesis" for peer in ("ines", "jon", "lena"))
     write(lena / "draft", "draft by lena\n")
     write(lena / "remarks", "only for lena\n")
@@ -52,9 +58,9 @@ def revise_thesis(release: Release) -> None:
     write(ines / "draft", "draft 2\n")
     (ines / "outline").unlink()
     with release.agent("ines"):
-        await_sync(release, "ines", "thesis", 2)
+        settle(release, "ines", "thesis")
         write(ines / "notes", "notes by ines\n")
-        await_sync(release, "ines", "thesis", 3)
+        settle(release, "ines", "thesis")
 
 
 def use_agents(release: Release, url: str) -> None:
@@ -67,25 +73,25 @@ def use_agents(release: Release, url: str) -> None:
             share(release, "plans", ("spring", "autumn"), writers="jon,kai")
             share(release, "photos", ("beach", "hills"), writers="jon")
         write(kai / "plans/spring", "spring by kai\n")
-        await_sync(release, "kai", "plans", 2)
+        settle(release, "kai", "plans")
     revise_thesis(release)
     write(ines / "plans/autumn", "autumn by ines\n")
     # The file stays open until jon's agent has stopped.
     with (jon / "thesis/budget").open("a"), release.agent("ines"), release.agent("jon"), release.agent("lena"):
         await_text(ines / "thesis/notes (conflict from jon)", "notes by jon\n")
-        await_sync(release, "ines", "thesis", 4)
         write(ines / "thesis/budget", "budget 2\n")
-        await_sync(release, "jon", "thesis", 5, "waiting", "budget")
-        await_sync(release, "lena", "thesis", 5)
+        await_text(lena / "thesis/budget", "budget 2\n")
+        await_sync(release, "jon", "thesis", "waiting", "budget")
         await_text(lena / "thesis/draft (conflict, lena)", "draft by lena\n")
         for photo in (jon / "photos").iterdir():
-            photo.unlink()
-        await_sync(release, "jon", "photos", 1, "held", "has no files")
+            if photo.is_file():
+                photo.unlink()
+        await_sync(release, "jon", "photos", "held", "would delete 2 files")
+        await_text(jon / "plans/autumn", "autumn by ines\n")
         for peer in ("ines", "jon"):
-            await_sync(release, peer, "plans", 3)
+            await_sync(release, peer, "plans", "waiting", "spring")
 
 
 def rest_reads() -> list[tuple[str, str]]:
-    """Callers, and the paths that they read."""
-    members = [f"/artifacts/{name}/{part}" for name in VERSIONS for part in ("writers", "readers")]
-    return [("ines", path) for path in (*members, *version_paths(VERSIONS))]
+    """Callers, and the paths that they read. record.py adds the versions and changes of CHAINS."""
+    return [("ines", f"/artifacts/{name}/{part}") for name in CHAINS for part in ("writers", "readers")]

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import static dev.fileswarm.protocol.Releases.OLDEST;
+import static dev.fileswarm.protocol.Releases.isTooOld;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,7 +50,8 @@ public enum ReleasedTracker {
     SIXTH("0f416fab"),
     SEVENTH("f0529e2b"),
     EIGHTH("f8b64eb8"),
-    NINTH("e9d27d72");
+    NINTH("e9d27d72"),
+    TENTH("630f9de7");
 
     private final String commit;
 
@@ -152,6 +154,7 @@ public enum ReleasedTracker {
      */
     private static void markAsUpgraded(TestTracker tracker, JsonNode exchange) {
         if (!(exchange.get("response") instanceof ObjectNode response && response.has("agentVersion"))) return;
+        if (!isTooOld(response.required("agentVersion").asString())) return;
         if (exchange.required("path").asString().endsWith("/heartbeat")) {
             send(tracker, exchange).isProblem(503, "agent-too-old");
             TestPeer.unregistered(tracker.api(), exchange.required("caller").asString())

@@ -20,7 +20,8 @@ enum Release {
     SIXTH("0f416fab"),
     SEVENTH("f0529e2b"),
     EIGHTH("f8b64eb8"),
-    NINTH("e9d27d72");
+    NINTH("e9d27d72"),
+    TENTH("630f9de7");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();
@@ -62,6 +63,13 @@ enum Release {
     /** What the released tracker answered to the first request for this path. */
     JsonNode response(String path) {
         return response(path, _ -> true);
+    }
+
+    /** The number of the version that the artifact's tag {@code latest} had. */
+    long latest(String artifact) {
+        return response("/api/v1/artifacts/" + artifact + "/tags/latest")
+                .requiredAt("/version/number")
+                .asLong();
     }
 
     /** Callers are recorded from the third release on. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
@@ -78,7 +79,9 @@ final class ReleasedCluster {
         KeyPair clusterKeys = new KeyPair(
                 PeerKey.of(bytes(cluster.required("publicKey"))).toPublicKey(),
                 keys.generatePrivate(new PKCS8EncodedKeySpec(bytes(cluster.required("privateKey")))));
-        FakeTracker tracker = FakeTracker.start(cluster.required("trackerId").asString(), new TestSigner(clusterKeys));
+        JsonNode storedId = cluster.required("trackerId"); // as bytes from the tenth release on
+        String id = storedId.isString() ? storedId.asString() : new String(bytes(storedId), StandardCharsets.UTF_8);
+        FakeTracker tracker = FakeTracker.start(id, new TestSigner(clusterKeys));
         // Agents check the stored grants, which last a day, against the tracker's clock.
         String recordedAt =
                 release.read("recording.json").required("recordedAt").asString();
@@ -169,6 +172,7 @@ final class ReleasedCluster {
                 owner, name, json.convertValue(recorded(artifact + "/writers"), new TypeReference<>() {}));
         List<JsonNode> moves =
                 recorded(rollout + "/moves").required("items").valueStream().toList();
+        Map<String, String> changes = changesOf(artifact);
         try (HttpClient client = HttpClient.newHttpClient()) {
             for (JsonNode move : moves.reversed()) {
                 ObjectNode version = recorded(artifact + "/versions/" + join(move, "version"))
@@ -178,6 +182,8 @@ final class ReleasedCluster {
                         move.asObject()
                                 .retain("counter", "attributes", "signature")
                                 .put("name", "latest"));
+                String change = changes.get(join(version, "number"));
+                if (change != null) version.put("change", change);
                 HttpRequest push = HttpRequest.newBuilder(URI.create(tracker.url() + artifact + "/versions"))
                         .header("Authorization", "Bearer recorded")
                         .header("Content-Type", "application/json")
@@ -190,6 +196,14 @@ final class ReleasedCluster {
         answers.keySet()
                 .removeIf(path ->
                         path.startsWith(rollout) || (path.startsWith(artifact + "/") && !path.endsWith("/readers")));
+    }
+
+    /** By the number of the version. Releases before the tenth have no changes. */
+    private Map<String, String> changesOf(String artifact) {
+        return answers.getOrDefault(artifact + "/changes", page(List.of()))
+                .required("items")
+                .valueStream()
+                .collect(Collectors.toMap(item -> join(item, "number"), item -> join(item, "change")));
     }
 
     private ObjectNode recorded(String path) {
@@ -273,6 +287,28 @@ final class ReleasedCluster {
         await().until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
                 .allMatch(row -> row.matches("(live|archived|failed) \\d+")));
         return run(peer, "subscriptions");
+    }
+
+    /** Returns the entry of {@code status} for the peer's sync of an artifact. */
+    JsonNode sync(String peer, String artifact) {
+        return run(peer, "status")
+                .getLast()
+                .required("watches")
+                .valueStream()
+                .filter(watch -> join(watch, "artifact").equals(artifact))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    JsonNode awaitSync(String peer, String artifact, String state, long version) {
+        return await().until(
+                        () -> sync(peer, artifact),
+                        sync -> join(sync, "state", "version").equals(state + " " + version));
+    }
+
+    /** Leaves out the files that a sync keeps for itself. */
+    static String[] namesIn(Path synced) {
+        return synced.toFile().list((_, name) -> !name.startsWith(OwnFiles.SYNC_PREFIX));
     }
 
     /** Commands run in the peer's folder, as they did for the recording. */

@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fileswarm.agent.content.store.BootId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -83,6 +86,7 @@ final class ReleasedFiles {
             // A table can have several links, and a second translation could take a new inode for a recorded one.
             if (name.endsWith("identities") && translated.add(Files.getAttribute(folder.resolve(name), "unix:ino")))
                 translateIdentities(folder.resolve(name));
+            if (name.endsWith("/table.mv")) translateMarker(name);
             undoAging(name);
         }
     }
@@ -124,6 +128,43 @@ final class ReleasedFiles {
             }
         }
         Files.write(table, entries.array());
+    }
+
+    /**
+     * A sync's table has a value that is made of the times of the folder's marker, and a ctime cannot be set. The table therefore gets the
+     * new marker's value. Otherwise the agent would take every folder for one that is restored from a backup.
+     */
+    private void translateMarker(String table) throws IOException {
+        JsonNode sync = JsonMapper.shared().readTree(folder.resolve(table.replace("/table.mv", ".json")));
+        Path marker = Path.of(sync.required("path").asString(), ".fileswarm-sync");
+        JsonNode recorded = recording
+                .required("attributes")
+                .required(folder.relativize(marker).toString());
+        long former = markerValue(
+                recorded.required("modifiedNanos").asLong(),
+                recorded.required("changedNanos").asLong());
+        long now = markerValue(nanos(marker, "unix:lastModifiedTime"), nanos(marker, "unix:ctime"));
+        try (MVStore store =
+                new MVStore.Builder().fileName(folder.resolve(table).toString()).open()) {
+            MVMap<String, byte[]> values = store.openMap(
+                    "values",
+                    new MVMap.Builder<String, byte[]>()
+                            .keyType(StringDataType.INSTANCE)
+                            .valueType(ByteArrayDataType.INSTANCE));
+            String state = new String(values.get("state"), StandardCharsets.UTF_8);
+            assertThat(state).as(table).contains(Long.toString(former));
+            values.put(
+                    "state",
+                    state.replace(Long.toString(former), Long.toString(now)).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static long markerValue(long mtimeNanos, long ctimeNanos) {
+        return (31 * mtimeNanos + ctimeNanos) | 1;
+    }
+
+    private static long nanos(Path path, String attribute) throws IOException {
+        return ((FileTime) Files.getAttribute(path, attribute)).to(TimeUnit.NANOSECONDS);
     }
 
     private void undoAging(String name) throws IOException {

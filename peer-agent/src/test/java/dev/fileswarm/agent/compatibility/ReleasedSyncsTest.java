@@ -2,10 +2,10 @@ package dev.fileswarm.agent.compatibility;
 
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.namesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
@@ -53,11 +53,11 @@ class ReleasedSyncsTest {
     void a_reader_receives_a_new_version_and_keeps_its_own_files_to_itself() throws IOException {
         cluster.startAgent("ines");
         cluster.startAgent("lena");
-        assertThat(join(awaitSync("lena", "thesis", "current 5"), "sync")).isEqualTo("reader");
+        assertThat(join(awaitSync("lena", "thesis", "current", 0), "sync")).isEqualTo("reader");
 
         Files.writeString(folder.resolve("ines/thesis/draft"), "draft 3");
 
-        awaitSync("lena", "thesis", "current 6");
+        awaitSync("lena", "thesis", "current", 1);
         assertThat(folder.resolve("lena/thesis/draft")).hasContent("draft 3");
         assertThat(folder.resolve("lena/thesis/draft (conflict, lena)")).hasContent("draft by lena");
         assertThat(folder.resolve("lena/thesis/remarks")).hasContent("only for lena");
@@ -76,7 +76,7 @@ class ReleasedSyncsTest {
         Files.delete(folder.resolve("jon/thesis").resolve(CONFLICT_COPY));
         cluster.startAgent("jon");
 
-        awaitSync("ines", "thesis", "current 6");
+        awaitSync("ines", "thesis", "current", 1);
         assertThat(conflictsOf("ines")).isEmpty();
         assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).doesNotExist();
     }
@@ -90,7 +90,7 @@ class ReleasedSyncsTest {
 
         await().untilAsserted(
                         () -> assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 2"));
-        awaitSync("jon", "thesis", "current 5");
+        awaitSync("jon", "thesis", "current", 0);
         assertThat(namesIn(folder.resolve("jon/thesis")))
                 .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
     }
@@ -98,13 +98,13 @@ class ReleasedSyncsTest {
     @Test
     void the_changes_of_a_skipped_version_are_merged_when_its_machine_is_back() {
         cluster.startAgent("ines");
-        awaitSync("ines", "plans", "current 3");
+        awaitSync("ines", "plans", hasChains() ? "waiting" : "current", 0);
         assertThat(folder.resolve("ines/plans/spring")).hasContent("spring 1");
 
         cluster.startAgent("kai");
 
         for (String peer : List.of("ines", "kai")) {
-            awaitSync(peer, "plans", "current 4");
+            awaitSync(peer, "plans", "current", hasChains() ? 0 : 1); // a chain has skipped only the file
             Path plans = folder.resolve(peer).resolve("plans");
             assertThat(namesIn(plans)).containsExactlyInAnyOrder("autumn", "spring");
             assertThat(plans.resolve("spring")).hasContent("spring by kai");
@@ -117,13 +117,13 @@ class ReleasedSyncsTest {
         cluster.startAgent("ines");
         cluster.startAgent("jon");
 
-        assertThat(join(awaitSync("jon", "photos", "held 1"), "problem")).contains("would delete 2 files");
-        awaitSync("ines", "photos", "current 1");
+        assertThat(join(awaitSync("jon", "photos", "held", 0), "problem")).contains("would delete 2 files");
+        awaitSync("ines", "photos", "current", 0);
         assertThat(namesIn(folder.resolve("ines/photos"))).containsExactlyInAnyOrder("beach", "hills");
 
         cluster.run("jon", "push", "photos", "ines/photos", "--allow-empty");
 
-        for (String peer : List.of("ines", "jon")) awaitSync(peer, "photos", "current 2");
+        for (String peer : List.of("ines", "jon")) awaitSync(peer, "photos", "current", 1);
         assertThat(namesIn(folder.resolve("ines/photos"))).isEmpty();
     }
 
@@ -131,44 +131,39 @@ class ReleasedSyncsTest {
     void the_history_is_listed_and_a_restored_file_reaches_another_machine() {
         cluster.startAgent("ines");
         cluster.startAgent("lena");
-        assertThat(awaitSync("ines", "thesis", "current 5").required("recent").valueStream())
+        long last = release.latest("ines/thesis");
+        long first = hasChains() ? 2 : 1;
+        assertThat(awaitSync("ines", "thesis", "current", 0).required("recent").valueStream())
                 .extracting(change -> join(change, "version") + " " + change.required("by"))
-                .startsWith("5 [\"ines\"]", "4 [\"jon\"]", "3 [\"ines\"]", "2 [\"ines\"]");
+                .startsWith(
+                        last + " [\"ines\"]",
+                        (last - 1) + " [\"jon\"]",
+                        (last - 2) + " [\"ines\"]",
+                        (last - 3) + " [\"ines\"]");
         assertThat(fields(cluster.run("ines", "versions", "ines/thesis/outline"), "revision", "version", "change"))
-                .containsExactly("2 removed", "1 added");
+                .containsExactly((first + 1) + " removed", first + " added");
 
-        cluster.run("ines", "get", "--history", "ines/thesis:v1/outline", "--into", "thesis");
+        cluster.run("ines", "get", "--history", "ines/thesis:v" + first + "/outline", "--into", "thesis");
 
-        awaitSync("lena", "thesis", "current 6");
+        awaitSync("lena", "thesis", "current", 1);
         assertThat(folder.resolve("lena/thesis/outline")).hasContent("outline 1");
     }
 
-    /** Leaves out the files that the sync keeps for itself. */
-    private static String[] namesIn(Path synced) {
-        return synced.toFile().list((_, name) -> !name.startsWith(OwnFiles.SYNC_PREFIX));
-    }
-
     private List<String> conflictsOf(String peer) {
-        return sync(peer, "thesis")
+        return cluster.sync(peer, "ines/thesis")
                 .required("conflicts")
                 .valueStream()
                 .map(JsonNode::asString)
                 .toList();
     }
 
-    private JsonNode awaitSync(String peer, String name, String stateAndVersion) {
-        return await().until(
-                        () -> sync(peer, name),
-                        sync -> join(sync, "state", "version").equals(stateAndVersion));
+    /** From the tenth release on, a sync's versions are a chain of changes, which begins with an empty version. */
+    private boolean hasChains() {
+        return release.compareTo(Release.TENTH) >= 0;
     }
 
-    private JsonNode sync(String peer, String name) {
-        return cluster.run(peer, "status")
-                .getLast()
-                .required("watches")
-                .valueStream()
-                .filter(watch -> join(watch, "artifact").equals("ines/" + name))
-                .findFirst()
-                .orElseThrow();
+    /** @param added the number of versions since the recording */
+    private JsonNode awaitSync(String peer, String name, String state, int added) {
+        return cluster.awaitSync(peer, "ines/" + name, state, release.latest("ines/" + name) + added);
     }
 }

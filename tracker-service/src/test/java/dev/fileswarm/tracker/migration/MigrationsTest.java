@@ -84,7 +84,9 @@ class MigrationsTest {
     void trackers_may_migrate_a_released_store_together_and_a_late_one_changes_nothing(ReleasedTracker release)
             throws IOException {
         release.restoreInto(uri);
-        String id = identity().getString("trackerId").getValue();
+        String id = release.compareTo(ReleasedTracker.TENTH) < 0
+                ? identity().getString("trackerId").getValue()
+                : new String(identity().getBinary("trackerId").getData(), UTF_8);
 
         CompletableFuture<Void> other = CompletableFuture.runAsync(() -> Migrator.migrate(store, Migrations.ALL));
         Migrator.migrate(store, Migrations.ALL);
