@@ -9,10 +9,12 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,7 +144,10 @@ class ReleasedChainsTest {
 
     @Test
     void a_push_keeps_to_the_allowed_path_and_the_pattern_and_finds_another_secret() throws IOException {
-        Path kit = folder.resolve("mona/kit");
+        Path kit = folder.resolve("mona/kit").toRealPath();
+        String recordedKit =
+                release.read("recording.json").required("peersFolder").asString() + "/mona/kit";
+        Files.move(allowedPathsOf(recordedKit), allowedPathsOf(kit.toString()));
         Files.writeString(kit.resolve(".env"), "PASSWORD=changed");
         Files.writeString(kit.resolve("second.log"), "left out too");
         cluster.startAgent("mona");
@@ -158,6 +163,12 @@ class ReleasedChainsTest {
         var refused = cluster.commandLine("mona").run("push", "kit");
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err()).contains("nothing was pushed", "id_rsa");
+    }
+
+    /** The name of this record is a hash of the folder's path, which has changed since the recording. */
+    private Path allowedPathsOf(String kit) {
+        UUID name = UUID.nameUUIDFromBytes(("mona/kit:" + kit).getBytes(StandardCharsets.UTF_8));
+        return folder.resolve("mona/home/store/allowed/" + name + ".json");
     }
 
     /** @param added the number of versions since the recording */
