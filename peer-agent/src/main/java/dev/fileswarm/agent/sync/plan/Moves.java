@@ -127,7 +127,9 @@ final class Moves {
                 || table.get(move.to).disk().exists()
                 || !table.isReachable(move.from)
                 || !createFoldersAbove(move.to)) return new Folder.Outcome.Stale();
-        Stream.of(move.from, move.to).forEach(new Scanner(table, folder)::aboutToChange);
+        Scanner scanner = new Scanner(table, folder);
+        scanner.lookForArrivalsBelow(move.from);
+        Stream.of(move.from, move.to).forEach(scanner::aboutToChange);
         guardTargets(move);
         Folder.Outcome outcome = folder.rename(table.get(move.from), move.to);
         if (!(outcome instanceof Folder.Outcome.Done(Local moved))) return outcome;

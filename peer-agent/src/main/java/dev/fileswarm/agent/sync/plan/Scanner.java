@@ -53,7 +53,14 @@ record Scanner(PathTable table, Folder folder) {
         left.forEach(this::lookForArrivals);
     }
 
-    /** The event for the new name of a renamed path may be late. */
+    /** Finds the new paths in a folder and in those below it. An ignored file can get a guard only once it has a row. */
+    void lookForArrivalsBelow(String path) {
+        if (!path.isEmpty() && !table.get(path).disk().isOpenFolder()) return;
+        lookForArrivals(path);
+        table.below(path).filter(row -> row.disk().isOpenFolder()).forEach(row -> lookForArrivals(row.path()));
+    }
+
+    /** The event for a new path, such as the new name of a renamed one, may be late. */
     private void lookForArrivals(String parent) {
         try {
             for (String name : folder.list(parent)) {
@@ -70,8 +77,9 @@ record Scanner(PathTable table, Folder folder) {
     }
 
     /** Returns whether it has listed a folder. */
-    private boolean examine(PathRow row, boolean isDeep) {
-        Local found = folder.examine(row);
+    private boolean examine(PathRow known, boolean isDeep) {
+        Local found = folder.examine(known);
+        PathRow row = found.exists() && isIgnoredButForItsHead(known) ? known.guarded(true) : known;
         if (!found.isOpenFolder() || (!isDeep && found.equals(row.disk()))) {
             observe(row, found);
             return false;
@@ -86,6 +94,15 @@ record Scanner(PathTable table, Folder folder) {
             observe(row, Local.blocked(Obstacle.Reason.UNREADABLE.alone(), /* isFolder= */ true, found.identity()));
         }
         return true;
+    }
+
+    /** A colleague may publish the name of an ignored file before the event for that file has come. */
+    private boolean isIgnoredButForItsHead(PathRow row) {
+        boolean isNew = !row.disk().exists() || row.disk().isBlockedBy(Obstacle.Reason.UNSEEN);
+        return isNew
+                && row.head().exists()
+                && !row.base().exists()
+                && folder.examine(PathRow.empty(row.path()).guarded(true)).isBlockedBy(Obstacle.Reason.IGNORED);
     }
 
     private void examineChildren(String path, Collection<String> names, boolean isDeep) {
@@ -120,6 +137,7 @@ record Scanner(PathTable table, Folder folder) {
     /** Call this before the sync changes a path. A colleague's patterns must not publish what this machine's user has kept local. */
     void aboutToChange(String path) {
         if (!TreePaths.name(path).equals(ScanOptions.IGNORE_FILE)) return;
+        lookForArrivalsBelow(TreePaths.parent(path));
         table.below(TreePaths.parent(path))
                 .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
                 .forEach(row -> table.put(row.with(Local.UNSEEN).guarded(true)));

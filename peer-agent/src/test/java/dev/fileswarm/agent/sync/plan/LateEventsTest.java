@@ -1,0 +1,60 @@
+package dev.fileswarm.agent.sync.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import org.junit.jupiter.api.Test;
+
+/** Ben saves an ignored file, and a colleague's change that would expose it arrives before the file's event. */
+class LateEventsTest extends TeamFixture {
+    private void saveUnnoticed(String path) {
+        team.write(ben, path);
+        ben.disk.events.clear();
+    }
+
+    private void notice(String path) {
+        team.settle();
+        ben.disk.events.add(path);
+        team.settle();
+    }
+
+    @Test
+    void it_stays_local_when_the_ignore_file_goes() {
+        team.write(anna, ScanOptions.IGNORE_FILE);
+        team.settle();
+        saveUnnoticed("docs/tmp");
+        team.delete(anna, ScanOptions.IGNORE_FILE);
+        notice("docs/tmp");
+
+        assertThat(tag()).doesNotContain("tmp");
+        assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("docs/tmp");
+    }
+
+    @Test
+    void it_stays_local_when_its_folder_moves() {
+        team.write(anna, "a/plan");
+        team.settle();
+        saveUnnoticed("a/secret");
+        team.move(anna, "a", "b");
+        notice("b/secret");
+
+        assertThat(tag()).contains("b/plan").doesNotContain("secret");
+        assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
+    }
+
+    @Test
+    void it_gets_a_local_conflict_name_when_the_colleague_publishes_its_name() {
+        ben.holdUp(true);
+        team.write(ben, ScanOptions.IGNORE_FILE);
+        team.settle();
+        saveUnnoticed("tmp");
+        team.write(anna, "tmp");
+        team.settle();
+        ben.holdUp(false);
+        notice("tmp");
+
+        assertThat(folderOf(ben)).contains("tmp=#6, tmp (conflict, ben)=#5");
+        assertThat(tag()).doesNotContain("#5");
+    }
+}
