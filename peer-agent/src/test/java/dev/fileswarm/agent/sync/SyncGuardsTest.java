@@ -90,6 +90,8 @@ class SyncGuardsTest extends SyncFixture {
         Files.delete(folderOf("carl").resolve("ballast"));
         pushByHand("carl");
         await().until(() -> Files.notExists(docs.resolve("ballast")));
+        // If Ben skipped this version, he would hold its deletion with the next, even after the rollback.
+        await().until(() -> Files.notExists(folderOf("ben").resolve("ballast")));
 
         Folders.deleteRecursively(folderOf("carl").resolve("sub"));
         Files.delete(folderOf("carl").resolve("a.txt"));

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.content.hash.StreamHasher;
-import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.download.byid.FileFetch;
 import dev.fileswarm.agent.download.byid.FileOrigin;
 import dev.fileswarm.agent.download.byid.PlainFile;
@@ -168,7 +167,7 @@ class SyncHistoryTest extends SyncFixture {
         share(List.of("ben"), List.of());
         trees("ben").sync(joining("ben", false), NOBODY);
         awaitEqual(List.of("anna", "ben"));
-        Folders.deleteRecursively(docs.resolve("sub"));
+        Files.move(docs.resolve("sub"), folder.resolve("trash")); // in one step, so that one version deletes both files
         await().until(() -> Files.notExists(folderOf("ben").resolve("sub")));
         awaitEqual(List.of("anna", "ben"));
         ContentId lost = new StreamHasher().hash(Files.writeString(folder.resolve("lost"), "sea"));

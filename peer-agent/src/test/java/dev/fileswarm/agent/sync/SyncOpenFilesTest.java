@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sync;
 
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
@@ -96,9 +97,9 @@ class SyncOpenFilesTest extends SyncFixture {
         save("ben", "k.db", header + "Ben's");
 
         awaitState("anna", State.WAITING, "\"k.db\", which a program has open");
-        assertThat(statusOf("anna").warnings())
+        await().untilAsserted(() -> assertThat(statusOf("anna").warnings())
                 .hasSize(2)
-                .anyMatch(warning -> warning.text().contains("was not closed); a database follows"));
+                .anyMatch(warning -> warning.text().contains("was not closed); a database follows")));
         assertThat(filesOf("ben")).containsOnlyKeys("a.txt", "a.txt-journal", "k.db", "sub/b.txt");
 
         save("anna", "k.db", header + "Anna's");

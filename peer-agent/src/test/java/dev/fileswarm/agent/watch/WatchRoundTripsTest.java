@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,11 @@ class WatchRoundTripsTest extends WatchFixture {
                         List.of("/quotas", "/readers", "/moves"), List.of("/tracker", "/sequence"))
                 .collect(Collectors.toMap(paths -> paths, paths -> new CountDownLatch(paths.size())));
         List<Boolean> wereTogether = new CopyOnWriteArrayList<>();
+        AtomicBoolean isPublished = new AtomicBoolean(); // a walk that has seen the save too asks again afterwards
         agents.tracker.beforeAnswering = request -> groups.forEach((paths, arrived) -> {
-            if (paths.stream().noneMatch(request.getUrl().encodedPath()::endsWith)) return;
+            String path = request.getUrl().encodedPath();
+            if (request.getMethod().equals("POST") && path.endsWith("/versions")) isPublished.set(true);
+            if (isPublished.get() || paths.stream().noneMatch(path::endsWith)) return;
             arrived.countDown();
             try {
                 wereTogether.add(arrived.await(5, TimeUnit.SECONDS));
@@ -36,6 +40,7 @@ class WatchRoundTripsTest extends WatchFixture {
         write("a.txt", "third");
 
         awaitVersion(3, State.CURRENT);
+        assertThat(isPublished).isTrue();
         assertThat(wereTogether).hasSize(5).containsOnly(true);
     }
 }
