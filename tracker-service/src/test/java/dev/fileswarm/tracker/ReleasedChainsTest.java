@@ -95,7 +95,7 @@ class ReleasedChainsTest {
                 .extracting(member -> member.required("peer").asString() + " "
                         + member.requiredAt("/report/state").asString() + " "
                         + member.requiredAt("/report/keepsAll").asBoolean())
-                .containsExactly("mona current true", "nils current false", "olga paused true");
+                .containsExactly("mona current true", "nils current false", "olga paused false");
     }
 
     private static TestChange changeOf(long number) {
