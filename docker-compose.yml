@@ -145,7 +145,7 @@ services:
   seed:
     <<: *peer
     command: ["seed", "/srv/files", "--name", "seed", "--port-range", "7000-7000"]
-    volumes: ["seed:/data", "${FILESWARM_SEED:-./docs}:/srv/files:ro"]
+    volumes: ["seed:/data", "${FILESWARM_SEED:-./docs/guides}:/srv/files:ro"]
   peer-one:
     <<: *peer
     command: ["peer", "peer-one", "--port-range", "7000-7000"]
