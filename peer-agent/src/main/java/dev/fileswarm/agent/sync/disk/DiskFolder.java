@@ -93,6 +93,7 @@ public final class DiskFolder implements Folder {
     }
 
     /** Call this before each look, since ignore files may have changed or moved. */
+    @Override
     public void forgetRules() {
         rules.forget();
         parts.review.forget();

@@ -19,6 +19,9 @@ public interface Folder {
      */
     Local examine(PathRow row);
 
+    /** Makes {@link #examine} read the ignore files again. */
+    void forgetRules();
+
     /** The names in a folder, which is empty for the root. */
     Collection<String> list(String path) throws IOException;
 

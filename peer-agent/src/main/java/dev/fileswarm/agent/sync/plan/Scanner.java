@@ -56,6 +56,7 @@ record Scanner(PathTable table, Folder folder) {
     /** Finds the new paths in a folder and in those below it. An ignored file can get a guard only once it has a row. */
     void lookForArrivalsBelow(String path) {
         if (!path.isEmpty() && !table.get(path).disk().isOpenFolder()) return;
+        folder.forgetRules(); // the event for a new pattern may be late too
         lookForArrivals(path);
         table.below(path).filter(row -> row.disk().isOpenFolder()).forEach(row -> lookForArrivals(row.path()));
     }
@@ -96,13 +97,12 @@ record Scanner(PathTable table, Folder folder) {
         return true;
     }
 
-    /** A colleague may publish the name of an ignored file before the event for that file has come. */
+    /** A colleague may publish the name of an ignored file before the event for that file has come. Unreadable rules may ignore any. */
     private boolean isIgnoredButForItsHead(PathRow row) {
         boolean isNew = !row.disk().exists() || row.disk().isBlockedBy(Obstacle.Reason.UNSEEN);
-        return isNew
-                && row.head().exists()
-                && !row.base().exists()
-                && folder.examine(PathRow.empty(row.path()).guarded(true)).isBlockedBy(Obstacle.Reason.IGNORED);
+        if (!isNew || !row.head().exists() || row.base().exists()) return false;
+        Local untracked = folder.examine(PathRow.empty(row.path()).guarded(true));
+        return untracked.isBlockedBy(Obstacle.Reason.IGNORED) || untracked.isBlockedBy(Obstacle.Reason.UNREADABLE);
     }
 
     private void examineChildren(String path, Collection<String> names, boolean isDeep) {

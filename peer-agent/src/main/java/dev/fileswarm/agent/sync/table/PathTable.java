@@ -249,11 +249,11 @@ public final class PathTable implements TreeState {
         return storage.countKeys("o", "o" + LAST);
     }
 
-    /** Whether the disk has a file that the patterns select. It walks all rows only if no such file has been hashed. */
+    /** Whether the disk has an unguarded file that the patterns select. It walks all rows only if no such file has been hashed. */
     public boolean hasFileInPart() {
-        Predicate<String> isInPart = path -> filter.selects(path, false);
-        return pathsAfter("o").map(key -> key.substring(2 * Long.BYTES)).anyMatch(isInPart)
-                || below("").filter(PathTable::isBlockedFile).map(PathRow::path).anyMatch(isInPart);
+        Predicate<PathRow> isInPart = row -> !row.isGuarded() && filter.selects(row.path(), false);
+        return pathsAfter("o").map(key -> get(key.substring(2 * Long.BYTES))).anyMatch(isInPart)
+                || below("").filter(PathTable::isBlockedFile).anyMatch(isInPart);
     }
 
     /** Whether a synced file is still there, but its content is unknown or cannot be published. */

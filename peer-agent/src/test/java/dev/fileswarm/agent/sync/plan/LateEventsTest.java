@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ben saves an ignored file, and a colleague's change that would expose it arrives before the file's event. */
 class LateEventsTest extends TeamFixture {
@@ -32,6 +34,17 @@ class LateEventsTest extends TeamFixture {
     }
 
     @Test
+    void it_stays_local_although_the_event_for_its_pattern_is_late_too() {
+        saveUnnoticed("docs/_private");
+        ben.hasStaleRules = true;
+        team.write(anna, "docs/" + ScanOptions.IGNORE_FILE);
+        team.settle();
+
+        assertThat(folderOf(ben)).contains(ScanOptions.IGNORE_FILE);
+        assertThat(tag()).doesNotContain("_private");
+    }
+
+    @Test
     void it_stays_local_when_its_folder_moves() {
         team.write(anna, "a/plan");
         team.settle();
@@ -43,14 +56,17 @@ class LateEventsTest extends TeamFixture {
         assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
     }
 
-    @Test
-    void it_gets_a_local_conflict_name_when_the_colleague_publishes_its_name() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void it_gets_a_local_conflict_name_when_the_colleague_publishes_its_name(boolean hasUnreadableRules) {
         ben.holdUp(true);
         team.write(ben, ScanOptions.IGNORE_FILE);
         team.settle();
         saveUnnoticed("tmp");
         team.write(anna, "tmp");
+        ben.hasUnreadableRules = hasUnreadableRules;
         team.settle();
+        ben.hasUnreadableRules = false;
         ben.holdUp(false);
         notice("tmp");
 

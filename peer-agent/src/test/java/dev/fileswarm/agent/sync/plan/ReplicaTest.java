@@ -325,6 +325,19 @@ class ReplicaTest extends TeamFixture {
     }
 
     @Test
+    void emptying_a_part_is_held_although_a_formerly_ignored_file_remains() {
+        team.write(anna, ScanOptions.IGNORE_FILE);
+        letBenTakeOnlyTheDocs();
+        team.write(ben, "docs/tmp");
+        team.delete(anna, ScanOptions.IGNORE_FILE);
+        team.settle();
+        Stream.of("docs/draft", "docs/notes").forEach(path -> team.delete(ben, path));
+        team.settle();
+
+        assertThat(waitingFor(ben, Obstacle.Reason.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
+    }
+
+    @Test
     void receivers_hold_the_large_deletion_of_a_version_that_no_sync_has_checked() {
         addPhotos();
         String before = tag();

@@ -74,6 +74,11 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     private ChainPosition.Parent kept;
     private ChainPosition.Parent keptElsewhere;
     private boolean hasWaitedAMinute;
+    /** While this is set, nothing is ignored. */
+    boolean hasStaleRules;
+
+    boolean hasUnreadableRules;
+
     private boolean isHeldUp;
     private boolean isChanged;
 
@@ -270,10 +275,17 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     @Override
+    public void forgetRules() {
+        hasStaleRules = false;
+    }
+
+    @Override
     public Local examine(PathRow row) {
         SimulatedDisk.Node node = disk.nodes.get(row.path());
         if (node == null) return Local.ABSENT;
-        if (!row.isTracked() && disk.isIgnored(row.path())) {
+        if (!row.isTracked() && hasUnreadableRules)
+            return Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), Local.NO_IDENTITY);
+        if (!row.isTracked() && !hasStaleRules && disk.isIgnored(row.path())) {
             disk.contents(row.path()).forEach(content -> team.sawIgnored(this, content));
             return Local.blocked(Obstacle.Reason.IGNORED.alone(), node.isFolder(), node.identity());
         }
