@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.serve;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
@@ -20,25 +21,26 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A shared file as a source: all of it, as long as it is what was hashed. */
 final class SharedFile implements ContentSource {
     private final SharedEntry entry;
-    private final Supplier<Manifest> manifest;
+    private final Supplier<Optional<Manifest>> manifest;
     private final OpenFiles openFiles;
     private final Consumer<SharedEntry> onChange;
     private final DoubtedFiles doubted;
 
     /**
-     * @param manifest is asked each time, as all manifests together would need too much memory
+     * @param manifest is asked each time, as all manifests together would need too much memory. It is empty once the file is withdrawn
      * @param onChange hears that the file was found changed or gone
      * @param doubted reads it again where that is not certain
      */
     SharedFile(
             SharedEntry entry,
-            Supplier<Manifest> manifest,
+            Supplier<Optional<Manifest>> manifest,
             OpenFiles openFiles,
             Consumer<SharedEntry> onChange,
             DoubtedFiles doubted) {
@@ -88,7 +90,7 @@ final class SharedFile implements ContentSource {
 
     @Override
     public byte[] chunkHashes(int first, int count) throws IOException {
-        return manifest.get().slice(first, count);
+        return manifest.get().orElseThrow(ChunkWithdrawnException::new).slice(first, count);
     }
 
     @Override

@@ -82,7 +82,8 @@ public final class SharedFiles implements AutoCloseable {
 
     /** Returns the file that had the path until now. */
     private Optional<SharedFile> hold(SharedEntry entry) {
-        SharedFile file = new SharedFile(entry, () -> manifestOf(entry), openFiles, this::foundChanged, doubted);
+        SharedFile file = new SharedFile(
+                entry, () -> catalogue.manifest(entry.content()), openFiles, this::foundChanged, doubted);
         library.add(file.provider());
         Optional<SharedFile> former = Optional.ofNullable(byPath.put(entry.path(), file));
         former.ifPresent(replaced -> library.remove(replaced.provider()));

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
@@ -95,6 +96,16 @@ class SharedFilesTest {
         requireServes(source);
         assertThat(heard.library.find(TestContent.standard(5).id(), Scope.PUBLIC))
                 .isEmpty();
+    }
+
+    @Test
+    void a_reader_that_still_has_a_withdrawn_source_is_told_so() throws Exception {
+        sharedFiles.add(file);
+        ContentSource source = find(content.id());
+        Files.writeString(file, "changed");
+        sharedFiles.recheck();
+
+        assertThatThrownBy(() -> source.chunkHashes(0, 1)).isInstanceOf(ChunkWithdrawnException.class);
     }
 
     @Test
