@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.endtoend.ServingMachine.Supervisor;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a fleet must withstand, whatever its server. Each scenario leaves all machines answering from a good version. */
 final class ServingScenarios {
@@ -24,7 +25,8 @@ final class ServingScenarios {
     }
 
     void a_file_that_does_not_load_stops_at_the_canary() throws Exception {
-        assertThat(stopsAtTheCanary("truncated", () -> {})).contains(server.loadError);
+        assertThat(stopsAtTheCanary("truncated", () -> {}, "--allow=incomplete"))
+                .contains(server.loadError);
     }
 
     void nonsense_stops_at_the_canary() throws Exception {
@@ -122,10 +124,12 @@ final class ServingScenarios {
     }
 
     /** Returns the output of the push. */
-    private String stopsAtTheCanary(String model, Runnable meanwhile) throws Exception {
+    private String stopsAtTheCanary(String model, Runnable meanwhile, String... allowed) throws Exception {
         List<List<ProcessHandle>> before = serversByMachine();
 
-        Running push = fleet.push(model, "--canary=1", "--soak=10m", "--batch=1", "--rollback-on-failure");
+        Stream<String> options = Stream.of("--canary=1", "--soak=10m", "--batch=1", "--rollback-on-failure");
+        Running push =
+                fleet.push(model, Stream.concat(options, Stream.of(allowed)).toArray(String[]::new));
         meanwhile.run();
         fleet.awaitExit(push, 1);
 
