@@ -24,7 +24,16 @@ final class AutoscaledFleet {
     private static final int SIZE = 8;
     private static final int STEPS = 3_000;
 
+    /**
+     * The limit for a good version. Evictions halt its rollout at random, and each newcomer needs a turn of its own.
+     * With a batch of one, an unlucky rollout therefore needs more than {@link #STEPS}, although it never stalls.
+     */
+    private static final int MAX_STEPS = 3 * STEPS;
+
     final Set<Phase> joinedIn = EnumSet.noneOf(Phase.class);
+
+    /** How many good versions have needed more than {@link #STEPS}. */
+    int lateReleases;
 
     private final SplittableRandom random;
     private final SimulatedTracker tracker;
@@ -56,6 +65,10 @@ final class AutoscaledFleet {
                 random.nextBoolean()));
 
         for (int step = 0; step < STEPS; step++) step();
+        if (next == Version.GOOD && tracker.state().phase() != Phase.RELEASED) {
+            lateReleases++;
+            for (int step = STEPS; step < MAX_STEPS && tracker.state().phase() != Phase.RELEASED; step++) step();
+        }
 
         int allowed = switch (next) {
             case GOOD -> 0;

@@ -119,6 +119,7 @@ class RolloutSimulationTest {
         int seeds = SEEDS / 5;
         int killedCanaries = 0;
         int killedOthers = 0;
+        int lateReleases = 0;
         for (int seed = 0; seed < seeds; seed++) {
             AutoscaledFleet fleet = new AutoscaledFleet(seed);
             fleet.rollOut(AutoscaledFleet.Version.GOOD);
@@ -126,9 +127,11 @@ class RolloutSimulationTest {
             killedOthers += fleet.rollOut(AutoscaledFleet.Version.SPARES_CANARIES);
             fleet.rollOut(AutoscaledFleet.Version.GOOD);
             joinedIn.addAll(fleet.joinedIn);
+            lateReleases += fleet.lateReleases;
         }
         assertThat(joinedIn).containsExactly(Phase.values());
         assertThat(List.of(killedCanaries, killedOthers)).allMatch(killed -> killed >= seeds);
+        assertThat(lateReleases).as("late releases are rare").isLessThanOrEqualTo(Math.ceilDiv(seeds, 50));
     }
 
     /** Returns how many runs have reached each phase, step, cause and occurrence. */
