@@ -35,8 +35,9 @@ final class Draft {
         return List.copyOf(edits.values());
     }
 
-    /** Gives a path an entry, and returns false if that has to wait for another path or another change. */
+    /** Gives a path an entry, and returns false if it has that already, or if that has to wait for another path or another change. */
     boolean set(PathRow row, @Nullable PathEntry next) {
+        if (row.head().has(next)) return false;
         List<Edit> wanted = new ArrayList<>();
         if (next != null && !addFoldersAbove(row.path(), wanted)) return false;
         if (edits.containsKey(row.path())) return true; // a folder, which a path in it has added
@@ -68,7 +69,7 @@ final class Draft {
     boolean move(Moves.Move move) {
         PathRow source = table.get(move.from());
         if (!source.head().exists()
-                || source.head().isFolder() != source.base().revision().isFolder()
+                || !source.head().continues(source.base().revision())
                 || table.get(move.to()).head().exists()
                 || table.get(move.to()).isGuarded()
                 || TreePaths.isWithin(move.to(), move.from())

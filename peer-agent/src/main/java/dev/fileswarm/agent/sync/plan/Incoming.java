@@ -59,7 +59,7 @@ final class Incoming implements Tag.Reader {
         }
         for (int at = 0; at < edits.size(); at++) {
             Edit edit = edits.get(at);
-            PathRow row = table.get(edit.path()).withHead(heads.get(at));
+            PathRow row = withHead(table.get(edit.path()), heads.get(at));
             table.put(guardedIfIgnored(isOwn ? afterOwn(row, edit, version) : afterForeign(row, edit, version))
                     .agreed());
         }
@@ -69,6 +69,14 @@ final class Incoming implements Tag.Reader {
             table.update(state -> state.publishedThrough(version.id().number()));
         table.remember(version.id());
         moves.lookAtRenamed();
+    }
+
+    /** If an entry comes back to a path, what the disk has got there since need not be an edit of it, and must not replace it. */
+    private static PathRow withHead(PathRow row, Revision head) {
+        Revision base = row.base().revision();
+        boolean isBack = !row.head().exists() && base.has(head.entry()) && base.version() < head.version();
+        boolean isUntouched = row.disk().has(head.entry()) || Moves.isSameFile(row, row);
+        return row.withHead(head).with(isBack && !isUntouched ? Base.NONE : row.base());
     }
 
     private Revision headAfter(Edit edit, Tag.Version version, Set<String> moveSources) {
@@ -171,11 +179,19 @@ final class Incoming implements Tag.Reader {
     }
 
     private void jump(PathRow row, @Nullable PathEntry entry, Tag.Snapshot snapshot) {
-        long number = snapshot.id().number();
-        boolean isUnchanged = row.head().has(entry) && row.head().version() <= snapshot.common();
-        PathRow jumped =
-                row.withHead(isUnchanged ? row.head() : new Revision(entry, number, number, Revision.UNKNOWN_AUTHOR));
+        PathRow jumped = withHead(row, headAfterJump(row, entry, snapshot));
         table.put(guardedIfIgnored(jumped.with(baseAfterJump(jumped, snapshot))).agreed());
+    }
+
+    private static Revision headAfterJump(PathRow row, @Nullable PathEntry entry, Tag.Snapshot snapshot) {
+        long number = snapshot.id().number();
+        Revision head = row.head();
+        if (!head.has(entry) || head.version() > snapshot.common())
+            return new Revision(entry, number, number, Revision.UNKNOWN_AUTHOR);
+        // A skipped version may have brought the entry back. If its file is gone, two members would each wait for the
+        // other to say so.
+        boolean keepsAuthor = number == snapshot.common() || row.disk().has(entry);
+        return keepsAuthor ? head : new Revision(entry, head.version(), head.since(), Revision.UNKNOWN_AUTHOR);
     }
 
     private Base baseAfterJump(PathRow row, Tag.Snapshot snapshot) {

@@ -79,7 +79,8 @@ final class Moves {
                                 && isSameFile(inner, table.get(move.apply(inner.path()))));
     }
 
-    private static boolean isSameFile(PathRow source, PathRow arrival) {
+    /** Whether one row's disk has the file of another's base, which may only have been renamed. */
+    static boolean isSameFile(PathRow source, PathRow arrival) {
         return arrival.disk().exists()
                 && source.base()
                         .identity()
@@ -110,7 +111,23 @@ final class Moves {
         Local source = table.get(onDisk.from).disk();
         if (!source.exists()
                 || source.isFolder() != table.get(move.from).base().revision().isFolder()) return;
-        if (onDisk.from.equals(onDisk.to) || rename(onDisk) instanceof Folder.Outcome.Done) moveBases(move, version);
+        if (onDisk.from.equals(onDisk.to) || renameWithDeletions(onDisk, version)) moveBases(move, version);
+    }
+
+    /**
+     * A path that the tag has deleted loses its base once it is seen to be absent. After a crash just behind the rename, it would then be
+     * new under its other name. So that gets the base first, as a doubted one, which counts only if the file arrives.
+     */
+    private boolean renameWithDeletions(Move move, long version) throws IOException, InterruptedException {
+        List<PathRow> targets = table.below(move.from)
+                .filter(row -> row.base().exists() && !row.head().exists())
+                .map(row -> table.get(move.apply(row.path()))
+                        .with(row.base().movedIn(version).doubted()))
+                .filter(target -> table.get(target.path()).equals(PathRow.empty(target.path())))
+                .toList();
+        targets.forEach(table::put);
+        if (!targets.isEmpty()) table.commit(/* isDurable= */ true);
+        return rename(move) instanceof Folder.Outcome.Done;
     }
 
     /** Drops the user's moves that would make a cycle with a colleague's. */

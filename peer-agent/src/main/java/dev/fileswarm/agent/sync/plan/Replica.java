@@ -148,6 +148,7 @@ public final class Replica {
         return !table.state().selection().hasPatterns()
                 && table.hasAll()
                 && !hasWork()
+                && isKnownIntact()
                 && Stream.of(
                                 Obstacle.Reason.STAYS_LOCAL,
                                 Obstacle.Reason.HELD_DELETION,
@@ -208,6 +209,14 @@ public final class Replica {
         table.commit(/* isDurable= */ false);
     }
 
+    private boolean isKnownIntact() {
+        try {
+            return !isRestored();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private boolean isRestored() throws IOException {
         return member.folder().readMarker() != table.state().marker()
                 || table.state().marker() == 0;
@@ -229,8 +238,9 @@ public final class Replica {
 
     /** The folder or the table has been restored or recreated, so the bases may be newer or older than the files. */
     private void doubt() throws IOException {
-        table.below("").filter(row -> row.base().exists()).forEach(row -> {
-            table.put(row.with(row.base().doubted()).with(Local.UNSEEN));
+        table.below("").forEach(row -> {
+            if (row.base().exists()) table.put(row.with(row.base().doubted()).with(Local.UNSEEN));
+            else if (row.disk().entry() != null) table.put(row.with(Local.UNSEEN));
             table.commitIfLarge();
         });
         table.update(state -> state.aboutToSend(null));

@@ -293,9 +293,9 @@ public final class PathTable implements TreeState {
         return walk(folder, "/");
     }
 
-    /** The same for a folder's own entries. */
+    /** The same for a folder's own entries. A row that is prepared for a rename may lack the rows above it. */
     public Stream<PathRow> children(String folder) {
-        return walk(folder, "\0");
+        return walk(folder, "\0").filter(row -> TreePaths.parent(row.path()).equals(folder));
     }
 
     /** A path with a slash appended sorts before all paths below it, and one with a NUL after them. */

@@ -33,6 +33,11 @@ public record Revision(@Nullable PathEntry entry, long version, long since, Stri
         return entry instanceof PathEntry.Folder;
     }
 
+    /** Whether this is an earlier revision's entry, or is known to be an edit of it. */
+    public boolean continues(Revision earlier) {
+        return has(earlier.entry) || (isFolder() == earlier.isFolder() && since <= earlier.version);
+    }
+
     public boolean has(@Nullable PathEntry other) {
         return PathEntry.areEqual(entry, other);
     }

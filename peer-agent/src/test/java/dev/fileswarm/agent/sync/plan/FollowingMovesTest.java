@@ -7,6 +7,8 @@ import dev.fileswarm.protocol.chain.PathEntry;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A move is a move. */
 class FollowingMovesTest extends TeamFixture {
@@ -100,6 +102,45 @@ class FollowingMovesTest extends TeamFixture {
         workAlone(anna);
 
         assertAllHave("about=#3, docs=folder, docs/final=#1, docs/notes=#2");
+    }
+
+    @Test
+    void a_file_that_moves_back_is_not_replaced_by_a_new_one_under_its_former_name() {
+        team.move(ben, "readme", "manual");
+        team.write(ben, "readme");
+        team.move(anna, "readme", "manual");
+        workAlone(anna);
+        team.move(anna, "manual", "readme");
+        workAlone(anna);
+
+        assertAllHave("docs=folder, docs/draft=#1, docs/notes=#2, manual=#3, readme=#3, readme (conflict from ben)=#4");
+    }
+
+    @Test
+    void a_move_does_not_take_along_a_new_file_whose_creation_is_pruned() {
+        team.move(ben, "readme", "manual");
+        team.delete(anna, "readme");
+        workAlone(anna);
+        team.write(anna, "readme");
+        workAlone(anna);
+        team.tracker.prune(0);
+
+        assertAllHave("docs=folder, docs/draft=#1, docs/notes=#2, manual=#3, readme=#4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_kill_around_a_rename_brings_no_deleted_file_back(int callsToKill) {
+        team.delete(anna, "docs/notes");
+        workAlone(anna);
+        team.move(anna, "docs", "paper");
+        workAlone(anna);
+        ben.callsToKill = callsToKill;
+        ben.work();
+        assertThat(ben.isRunning()).isFalse();
+        ben.start();
+
+        assertAllHave("paper=folder, paper/draft=#1, readme=#3");
     }
 
     @Test

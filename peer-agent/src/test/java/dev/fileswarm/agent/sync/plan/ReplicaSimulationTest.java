@@ -20,6 +20,11 @@ class ReplicaSimulationTest {
     private static final int SEEDS =
             Integer.getInteger("sync.seeds", Boolean.getBoolean("fileswarm.test.long") ? 200_000 : 2_000);
 
+    /** Stories of the long run that reach rare states. Every run repeats them. */
+    private static final long[] RARE_SEEDS = {
+        4_463, 8_649, 12_662, 56_714, 57_772, 78_080, 111_222, 115_884, 123_709, 144_900, 147_915, 165_575
+    };
+
     @Test
     void every_write_survives_and_all_members_end_equal() {
         forEachSeed(seed -> new Story(seed, EnumSet.allOf(Story.Mishap.class), /* hasOneAuthor= */ false), story -> {
@@ -54,7 +59,8 @@ class ReplicaSimulationTest {
     private static void forEachSeed(LongFunction<Story> stories, Consumer<Story> test) {
         Long only = Long.getLong("sync.seed");
         List<String> failures = new ArrayList<>();
-        (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only)).forEach(seed -> {
+        LongStream usual = LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(RARE_SEEDS));
+        (only == null ? usual : LongStream.of(only)).forEach(seed -> {
             Story story = stories.apply(seed);
             try {
                 test.accept(story);

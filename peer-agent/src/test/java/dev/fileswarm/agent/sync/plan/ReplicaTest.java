@@ -235,6 +235,15 @@ class ReplicaTest extends TeamFixture {
     }
 
     @Test
+    void a_restored_folder_is_not_said_to_keep_all() {
+        assertThat(ben.replica.keepsAll()).isTrue();
+
+        ben.disk.restore(Map.of());
+
+        assertThat(ben.replica.keepsAll()).isFalse();
+    }
+
+    @Test
     void a_restored_table_repeats_no_deletion() {
         ben.kill();
         MemoryStorage backup = ben.storage.copy();

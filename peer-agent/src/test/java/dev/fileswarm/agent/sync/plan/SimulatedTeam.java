@@ -138,7 +138,7 @@ final class SimulatedTeam {
         change(machine, to, () -> machine.disk.move(from, to));
     }
 
-    /** A reader cannot discard what another machine has. */
+    /** A reader cannot discard what another machine has, unless the tag has already taken the reader's move of it for a deletion. */
     private void change(SimulatedMachine machine, String path, Runnable change) {
         if (path.equals(ScanOptions.IGNORE_FILE)) reveal(machine);
         List<ContentId> former = machine.disk.contents(path).toList();
@@ -148,6 +148,20 @@ final class SimulatedTeam {
         }
         setRole(machine, machine.isWriter);
         forgetIfNowhere(former);
+        former.stream()
+                .filter(content ->
+                        machine.discarded.contains(content) && hasMoved(machine, content) && !isInTag(content))
+                .forEach(alive::remove);
+    }
+
+    private boolean hasMoved(SimulatedMachine machine, ContentId content) {
+        return movers.getOrDefault(content, Set.of()).contains(machine);
+    }
+
+    private boolean isInTag(ContentId content) {
+        return tracker.head().entries().values().stream()
+                .anyMatch(entry ->
+                        entry instanceof PathEntry.File file && file.content().equals(content));
     }
 
     /** A new writer publishes what its user has done as a reader. */
@@ -159,9 +173,7 @@ final class SimulatedTeam {
     /** Call this after a disk was lost. A move that was published as a deletion may have lacked its other half. */
     void lose(SimulatedMachine machine, List<ContentId> contents) {
         forgetIfNowhere(contents);
-        contents.stream()
-                .filter(content -> movers.getOrDefault(content, Set.of()).contains(machine))
-                .forEach(alive::remove);
+        contents.stream().filter(content -> hasMoved(machine, content)).forEach(alive::remove);
     }
 
     /** The member that was to keep a file may be a reader whose user has just deleted it. */
