@@ -83,7 +83,8 @@ public final class WarmClient {
     }
 
     private int interrupt(Future<OptionalInt> status) throws InterruptedException {
-        agent.send(Kind.INTERRUPT, List.of());
+        // Thread.interrupt wakes this thread before it looks for a channel to close, so it could still hit this send.
+        Thread.ofPlatform().daemon().name("warm interrupt").start(() -> agent.send(Kind.INTERRUPT, List.of()));
         try {
             return status.get().orElse(ExitStatus.INTERRUPTED.code());
         } catch (ExecutionException e) {
