@@ -28,16 +28,16 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LargeWatchTest extends WatchFixture {
     @BeforeEach
-    void watchALargeTree() throws Exception {
+    void createALargeTree() throws Exception {
         FolderFuzzer.fill(docs.resolve("work"));
         FolderFuzzer.pad(docs.resolve("padding"), 1_100);
         Files.write(docs.resolve("separator"), new byte[1 << 20]); // ends the pack of the padding
         write(ScanOptions.IGNORE_FILE, "id_rsa\n*.log\n");
-        watch(3);
     }
 
     @Test
     void the_tag_follows_random_edits() throws Exception {
+        watch(3);
         FolderFuzzer edits = new FolderFuzzer(1);
         for (int round = 0; round < 15; round++) {
             for (int edit = 0; edit <= round % 4; edit++) {
@@ -53,8 +53,8 @@ class LargeWatchTest extends WatchFixture {
     @Test
     void an_edit_copies_the_former_listing_and_a_new_file_sends_its_own() throws Exception {
         List<String> sent = recordListings();
-        agents.agent("anna").finishListings();
-        assertThat(sent).containsExactly("own");
+        watch(3);
+        await().untilAsserted(() -> assertThat(sent).containsExactly("own"));
 
         write("padding/f1", "edited");
         await().untilAsserted(() -> assertThat(sent).containsExactly("own", "copy"));
@@ -68,6 +68,7 @@ class LargeWatchTest extends WatchFixture {
 
     @Test
     void the_routine_walk_finds_an_edit_without_an_event() throws Exception {
+        watch(3);
         Files.writeString(Files.createLink(folder.resolve("outside"), docs.resolve("padding/f0")), "unnoticed");
         write("work/new", "noticed");
         awaitTreeOfFullScan();
@@ -75,6 +76,9 @@ class LargeWatchTest extends WatchFixture {
 
     @Test
     void a_neighbour_that_has_changed_without_an_event_does_not_hold_the_watch() throws Exception {
+        // An overdue push would go ahead without the neighbour, and a routine walk would find it.
+        timing = WatchTiming.STANDARD;
+        watch(3);
         Files.writeString(Files.createLink(folder.resolve("outside"), docs.resolve("padding/f0")), "unnoticed");
         write("padding/f50", "noticed");
         awaitVersion(2, WatchStatus.State.CURRENT);
@@ -83,12 +87,14 @@ class LargeWatchTest extends WatchFixture {
 
     @Test
     void a_secret_that_is_written_into_a_published_file_holds_the_watch() throws Exception {
+        watch(3);
         Files.writeString(docs.resolve("padding/f1"), TOKEN);
         awaitProblem("likely secrets: padding/f1");
     }
 
     @Test
     void an_unfinished_file_follows_with_its_last_bytes() throws Exception {
+        watch(3);
         keepOpen("padding/f0");
         await().until(() -> status().state() == WatchStatus.State.WAITING);
         try (OutputStream rest = writers.getFirst().getOutputStream()) {

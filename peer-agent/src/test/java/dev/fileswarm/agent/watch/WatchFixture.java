@@ -41,6 +41,9 @@ public abstract class WatchFixture {
     protected Path docs;
     protected final List<Process> writers = new ArrayList<>();
 
+    /** Counts only before the first use of {@link #anna}. */
+    protected WatchTiming timing = FAST;
+
     @BeforeEach
     void createFolder() throws Exception {
         agents = new TreeAgents(folder);
@@ -57,7 +60,7 @@ public abstract class WatchFixture {
     }
 
     protected TreesService anna() throws Exception {
-        AgentInternals.of(agents.agent("anna")).watches().start(FAST);
+        AgentInternals.of(agents.agent("anna")).watches().start(timing);
         return agents.agent("anna").trees();
     }
 
