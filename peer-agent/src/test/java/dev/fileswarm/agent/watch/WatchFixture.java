@@ -107,6 +107,11 @@ public abstract class WatchFixture {
                         status -> status.version() == number && status.state() == state);
     }
 
+    /** Only a probe sees that a file is finished. It pauses for 200 times its duration, which grows with the machine's load. */
+    protected void awaitAfterProbe(State state) {
+        await().atMost(Duration.ofMinutes(5)).until(this::status, status -> status.state() == state);
+    }
+
     protected void awaitProblem(String text) {
         await().until(
                         this::status,

@@ -180,7 +180,7 @@ class WatchHoldsTest extends WatchFixture {
             mapping.fill((byte) 'y');
         }
 
-        await().until(() -> status().state() == State.CURRENT);
+        awaitAfterProbe(State.CURRENT);
         assertThat(download(DOCS).resolve("a.txt")).hasContent("yyyyy");
     }
 

@@ -37,10 +37,14 @@ class WatchRoundTripsTest extends WatchFixture {
             }
         });
 
+        long startNanos = System.nanoTime();
         write("a.txt", "third");
 
         awaitVersion(3, State.CURRENT);
         assertThat(isPublished).isTrue();
-        assertThat(wereTogether).hasSize(5).containsOnly(true);
+        assertThat(wereTogether).hasSizeGreaterThanOrEqualTo(5).containsOnly(true);
+        // A slower push asks again, so that it does not judge by old answers.
+        if (System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(2))
+            assertThat(wereTogether).hasSize(5);
     }
 }
