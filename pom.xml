@@ -505,6 +505,18 @@
                 <test.locale>en_US.UTF-8</test.locale>
             </properties>
         </profile>
+        <!-- Huge pages save a tenth of the tests' processor time. Where they are switched off, the JVM would print a warning. -->
+        <profile>
+            <id>linux</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                </os>
+            </activation>
+            <properties>
+                <test.system.options>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.system.options>
+            </properties>
+        </profile>
         <!-- As in the launcher, lines end as on every other system. -->
         <profile>
             <id>windows</id>
