@@ -505,7 +505,7 @@
                 <test.locale>en_US.UTF-8</test.locale>
             </properties>
         </profile>
-        <!-- Huge pages save a tenth of the tests' processor time. Where they are switched off, the JVM would print a warning. -->
+        <!-- Huge pages save page faults, as in the launcher. Where they are switched off, the JVM would print a warning. -->
         <profile>
             <id>linux</id>
             <activation>
