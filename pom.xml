@@ -4,7 +4,7 @@
 
     <groupId>dev.fileswarm</groupId>
     <artifactId>fileswarm</artifactId>
-    <version>0.10.0</version>
+    <version>0.11.0</version>
     <packaging>pom</packaging>
     <name>Fileswarm</name>
     <description>Gets big files from some machines to many others inside one network.</description>

@@ -25,7 +25,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: fileswarm
-          image: fileswarm-peer:0.10.0
+          image: fileswarm-peer:0.11.0
           args:
             - attach
             - /models/model

@@ -23,7 +23,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: fileswarm
-          image: fileswarm-peer:0.10.0
+          image: fileswarm-peer:0.11.0
           args: [get, team/model, --released, --into=/models]
           envFrom:
             - configMapRef: {name: fileswarm-join}

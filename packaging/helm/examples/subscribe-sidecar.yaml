@@ -24,7 +24,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: fileswarm
-          image: fileswarm-peer:0.10.0
+          image: fileswarm-peer:0.11.0
           args:
             - subscribe
             - team/model

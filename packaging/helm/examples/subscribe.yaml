@@ -24,7 +24,7 @@ spec:
       initContainers:
         # Brings the program. Drop this container and the volume "program" if the server's image has /opt/fileswarm.
         - name: program
-          image: fileswarm-peer:0.10.0
+          image: fileswarm-peer:0.11.0
           command: [cp, -R, --preserve=timestamps, /opt/fileswarm, /program]
           resources:
             requests: {cpu: 100m, memory: 64Mi}

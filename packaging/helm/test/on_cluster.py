@@ -262,7 +262,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--s3-image", required=True, help="an image with sh and minio")
     parser.add_argument("--mongodb-image", help="an image with sh and mongod, to test two trackers on it")
     parser.add_argument("--former-helm", type=Path, help="an earlier release's packaging/helm, to install and upgrade")
-    parser.add_argument("--former-tag", default="0.9.0", help="the tag of that release's images")
+    parser.add_argument("--former-tag", default="0.10.0", help="the tag of that release's images")
     parser.add_argument("--only", nargs="*", choices=names, help="the steps after the installation")
     parser.add_argument("--pause", action="store_true", help="after a failure, wait before cleaning up")
     options = parser.parse_args()
