@@ -44,8 +44,7 @@
         <jline.version>4.7.1</jline.version>
         <okhttp.version>5.5.1</okhttp.version>
         <javalin.version>7.3.0</javalin.version>
-        <!-- After a kill, 2.5.252 loses synced commits in a file whose space has been reused. CatalogueTest detects that. -->
-        <h2-mvstore.version>2.4.240</h2-mvstore.version>
+        <h2-mvstore.version>2.6.260</h2-mvstore.version>
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <commons-io.version>2.22.0</commons-io.version>
@@ -74,7 +73,7 @@
         <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
         <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
         <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
-        <license-maven-plugin.version>2.11.0</license-maven-plugin.version>
+        <license-maven-plugin.version>2.11.1</license-maven-plugin.version>
         <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
 
         <!-- The tier to run, as a JUnit tag expression. The profiles slow, all and long change it. -->
