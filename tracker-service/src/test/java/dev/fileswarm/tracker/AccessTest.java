@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a closed tracker shows, and to whom. */
 @Tag("slow")
+@Tag("members")
 class AccessTest {
     /** What the tracker is, and how to become no stranger. */
     static final Set<String> FOR_STRANGERS =

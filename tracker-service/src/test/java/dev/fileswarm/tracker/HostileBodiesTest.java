@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bodies that no proper client sends: refused in the sender's words, and nothing of it is a fault to be logged. */
 @Tag("slow")
+@Tag("tracker")
 class HostileBodiesTest {
     private static final String JSON = "Content-Type: application/json";
     private static final String ID = "ab".repeat(32) + "-7";

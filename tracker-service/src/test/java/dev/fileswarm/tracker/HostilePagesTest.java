@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a page of some site can do to an open tracker on the machine of whoever looks at it: nothing but ask. */
 @Tag("slow")
+@Tag("pages")
 class HostilePagesTest {
     private static final String JSON = "Content-Type: application/json";
     private static final String ORIGIN = "Origin: http://evil.example";

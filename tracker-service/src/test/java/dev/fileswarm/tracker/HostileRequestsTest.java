@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each kind of hostile input has a status and a code of its own. The campaign sends what nobody thought of. */
 @Tag("slow")
+@Tag("tracker")
 class HostileRequestsTest {
     private static final String ROOT = "ab".repeat(32);
 

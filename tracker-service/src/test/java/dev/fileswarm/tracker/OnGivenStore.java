@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
+@Tag("mongodb")
 @ExtendWith(OnGivenStore.WhereThereIsOne.class)
 public @interface OnGivenStore {
     /** Says where the store is, or why there is none. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody holds a place at the tracker by sending slowly, and nobody fills it with headers. */
 @Tag("slow")
+@Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class SlowRequestsTest {
     private static final int MAX_TRICKLES = 1_000;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kill -9} of a tracker while many write over REST: whatever was acknowledged is there after the restart. */
 @Tag("slow")
+@Tag("tracker")
 class TrackerKillTest {
     private static final long SEED = Long.getLong("kill.seed", 20_261_120);
 

@@ -52,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @Tag("slow")
+@Tag("artifacts")
 class ArtifactsTest {
     private static final PushTarget MODEL = PushTarget.parse("model");
     private static final Reference.Tag STABLE = new Reference.Tag("stable");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a move signs about its rollout, and what a tag resolves to while that is halted. Each test starts with v1 released. */
 @Tag("slow")
+@Tag("artifacts")
 @Order(1) // among the longest classes, so it starts first
 class MovesTest {
     private static final Reference MODEL = Reference.parse("anna/model");

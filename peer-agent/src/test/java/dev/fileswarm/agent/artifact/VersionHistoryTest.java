@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("artifacts")
 class VersionHistoryTest {
     private static final PeerName OWNER = new PeerName("anna");
     private static final PeerKey KEY = TestSigner.fresh().key();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Writers, at a tracker that stores whatever it is sent. Each test starts with ci as the writer of anna/model. */
 @Tag("slow")
+@Tag("members")
 class WritersTest {
     private static final Reference MODEL = Reference.parse("anna/model");
     private static final PeerName CI = new PeerName("ci");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose process has another umask or account than the home's agent. */
 @Tag("slow")
+@Tag("commands")
 @Timeout(120)
 class CallerProcessTest {
     @TempDir

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** Whatever is typed, the answer is words and a known exit status. */
 @Tag("slow")
+@Tag("commands")
 class CommandFuzzTest {
     /** Commands that start processes or run until stopped are left to the tests of the packaged program. */
     private static final Set<String> STARTING =

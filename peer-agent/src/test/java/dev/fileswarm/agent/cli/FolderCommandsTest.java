@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class FolderCommandsTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Types what each hint says, through the states without a tracker, a name, an agent and a gateway, until the first command works. */
 @Tag("slow")
+@Tag("commands")
 @Timeout(60)
 class HintChainTest {
     private static final Pattern HINT = Pattern.compile("try: .*?fileswarm ([^;(\\n]+)");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every line that commands print with {@code --json} is as docs/reference/json.md shows it. */
 @Tag("slow")
+@Tag("commands")
 class JsonPageTest {
 
     @TempDir

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("commands")
 class OutOfMemoryTest {
     @Test
     void anAgentWhoseHeapStaysFullSaysSoAndExits(@TempDir Path folder) throws Exception {

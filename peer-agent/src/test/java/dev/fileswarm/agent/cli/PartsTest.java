@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Parts of a folder that is larger than the stream cache: beside other downloads, in pipes, and as sources. */
 @Timeout(120)
 @Tag("slow")
+@Tag("downloads")
 class PartsTest {
     private static final int MIB = 1 << 20;
     private static final int CACHE_BYTES = 2 * MIB;

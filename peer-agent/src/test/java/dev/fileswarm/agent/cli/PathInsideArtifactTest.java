@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class PathInsideArtifactTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Once a command has changed a record, a power cut cannot bring back the former file. */
 @NullMarked
 @Tag("slow")
+@Tag("downloads")
 @Timeout(60)
 class PowerCutTest {
     @TempDir

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files that users write fit into a heap of 64 MiB up to their limits, and are refused beyond them. */
 @Tag("slow")
+@Tag("commands")
 class SmallHeapTest {
     @TempDir
     Path folder;

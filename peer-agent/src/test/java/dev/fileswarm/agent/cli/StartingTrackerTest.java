@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that run before their tracker is ready. */
 @Tag("slow")
+@Tag("commands")
 class StartingTrackerTest {
     @TempDir
     Path folder;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class TagCommandsTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The launcher offers a command to any socket in the home, such as one that an agent on Linux has left in a shared home. */
 @Timeout(60)
 @Tag("slow")
+@Tag("commands")
 class WarmFallbackTest {
     @Test
     void a_platform_without_warm_commands_runs_the_command_itself(@TempDir Path folder) throws Exception {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Ability.WARM_COMMANDS)
 @Timeout(120)
 @Tag("slow")
+@Tag("commands")
 class WarmMainTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private AgentHomes homes;

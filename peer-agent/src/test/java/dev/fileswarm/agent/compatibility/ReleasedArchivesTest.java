@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.FOURTH)
+@Tag("releases")
 class ReleasedArchivesTest {
     @TempDir
     Path folder;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Equal bytes under one name: in two offered folders, or as a file and as an artifact. */
 @Timeout(60)
 @Tag("slow")
+@Tag("offers")
 class EqualFilesTest {
     @TempDir
     Path folder;

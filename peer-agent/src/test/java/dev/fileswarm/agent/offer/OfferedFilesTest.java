@@ -45,6 +45,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1) // starts early, because it waits for long
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("offers")
 class OfferedFilesTest extends ProviderAndAgent {
     @Test
     void a_file_that_changed_is_told_of_as_a_notice_that_outlives_the_agent_until_it_is_read() throws Exception {

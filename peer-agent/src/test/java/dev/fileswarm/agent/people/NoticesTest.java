@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("chat")
 class NoticesTest {
     private static final Notice BOB_CAME = new Notice.PeerCame("bob");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("chat")
 class PrivateTalksTest {
     private static final AgentListener NOBODY = event -> {};
 

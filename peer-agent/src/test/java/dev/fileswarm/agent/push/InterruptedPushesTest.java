@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Anna's push ends without the tracker's answer. */
 @Tag("slow")
+@Tag("artifacts")
 class InterruptedPushesTest extends SubscriberFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("artifacts")
 class ListingSenderTest extends SubscriberFixture {
     private static final String PUT = "PUT /api/v1/listings/anna/app";
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which files a snapshot shares with the previous one. */
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class SnapshotSharingTest {
     private static final List<String> FILES = List.of("a.bin", "b.bin", "c.txt", "d.txt");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Anna's snapshot is large enough to be published before it is durable. */
 @Tag("slow")
+@Tag("artifacts")
 class UnflushedSnapshotsTest extends SubscriberFixture {
     private static final byte[] WEIGHTS = TestTree.randomBytes(1, 16 << 20);
 

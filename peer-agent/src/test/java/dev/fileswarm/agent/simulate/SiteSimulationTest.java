@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How many copies enter a site, in virtual time. */
 @NullMarked
 @Tag("slow")
+@Tag("transfers")
 class SiteSimulationTest {
     private static final long MAX_SECONDS = 600;
 

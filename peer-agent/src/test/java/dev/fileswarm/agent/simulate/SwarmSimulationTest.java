@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small swarms. What must always hold is checked after every event. */
 @Tag("slow")
+@Tag("transfers")
 class SwarmSimulationTest {
     private static final long MAX_SECONDS = 600;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mistake on one machine does not empty the others, and nothing reaches them by accident. */
 @Tag("slow")
+@Tag("sync")
 class SyncGuardsTest extends SyncFixture {
     private static final List<String> PAIR = List.of("anna", "ben");
 

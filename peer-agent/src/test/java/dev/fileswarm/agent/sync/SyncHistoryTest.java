@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Carl only receives, and is the one that has kept the files which Anna has overwritten. */
 @Tag("slow")
+@Tag("sync")
 class SyncHistoryTest extends SyncFixture {
     private static final Reference ARTIFACT = Reference.parse(DOCS);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An open document delays only itself. */
 @Tag("slow")
+@Tag("sync")
 class SyncOpenFilesTest extends SyncFixture {
     private static final List<String> PAIR = List.of("anna", "ben");
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members that take a part, and a sync that is paused. */
 @Tag("slow")
+@Tag("sync")
 class SyncPartsTest extends SyncFixture {
     private WatchStatus select(String machine, List<String> include, List<String> exclude) throws Exception {
         return trees(machine).sync(joining(machine, false).selecting(new PathSelection(include, exclude)), NOBODY);

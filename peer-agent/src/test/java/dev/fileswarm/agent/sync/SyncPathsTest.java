@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each path goes by itself, with real agents and a real disk. The rules themselves are tested in {@code sync.plan}. */
 @Tag("slow")
+@Tag("sync")
 class SyncPathsTest extends SyncFixture {
     private static final List<String> PAIR = List.of("anna", "ben");
 

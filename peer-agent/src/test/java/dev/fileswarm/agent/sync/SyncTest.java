@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes, conflicts, rollbacks and roles. */
 @Tag("slow")
+@Tag("sync")
 class SyncTest extends SyncFixture {
     @Test
     void changes_of_every_writer_reach_the_others_and_an_update_makes_no_version() throws Exception {

@@ -26,6 +26,7 @@ import tools.jackson.databind.JavaType;
 
 /** Whatever a tracker, or something that passes for one, answers: it is read, or refused as an exception of the tracker's. */
 @Tag("slow")
+@Tag("transfers")
 class AnswerFuzzTest {
     private static final int INPUTS = 1_500;
     private static final TrackerAddress FROM = TrackerAddress.DEFAULT;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finder and Explorer write their own files into the folders that a user opens. */
 @Tag("slow")
+@Tag("watches")
 class DesktopFilesTest extends WatchFixture {
     private static final List<String> NAMES = List.of(".DS_Store", "._b.txt", "Thumbs.db", "desktop.ini");
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The folder is on exFAT, which ignores case as a Mac's disk does. */
 @Tag("slow")
+@Tag("watches")
 class FoldedWatchTest extends WatchFixture {
     @Test
     void a_folder_that_is_renamed_to_another_case_is_pushed() throws Exception {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** With real events, in a tree that is too large for a push to examine every entry. */
 @Tag("slow")
+@Tag("watches")
 class LargeWatchTest extends WatchFixture {
     @BeforeEach
     void createALargeTree() throws Exception {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A watch holds for what its owner would want to know, and for nothing else. */
 @Tag("slow")
+@Tag("watches")
 class WatchHoldsTest extends WatchFixture {
     private void start(PushRequest request) throws Exception {
         anna().push(request.toBuilder().watchKeep(5).build(), NOBODY);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("watches")
 class WatchTest extends WatchFixture {
     @Test
     void edits_renames_and_deletions_arrive_without_the_files_of_editors() throws Exception {

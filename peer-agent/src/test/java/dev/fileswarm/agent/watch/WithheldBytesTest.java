@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
  */
 @Timeout(120)
 @Tag("slow")
+@Tag("watches")
 class WithheldBytesTest extends WatchFixture {
     private static final int STEPS = 25;
 

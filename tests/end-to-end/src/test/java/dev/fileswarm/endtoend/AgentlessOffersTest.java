@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Offers made with plain REST calls, which no agent serves. */
 @Tag("slow")
+@Tag("offers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedTracker.class)
 class AgentlessOffersTest {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Consumers as processes of another account than the agent's. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("servers")
 class AttachTest {
     private static final String[] AS_NOBODY = {"setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"};
     private static final AtomicInteger NODES = new AtomicInteger();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Canary rollouts on two attachable nodes: one has a server with a hook, and the other a job without. */
 @Tag("slow")
+@Tag("servers")
 class AttachedCanaryTest {
     @TempDir
     Path folder;

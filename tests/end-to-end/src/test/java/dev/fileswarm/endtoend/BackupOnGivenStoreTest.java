@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A closed cluster loses its tracker twice: it moves to MongoDB, and back. The agents run on untouched. */
 @EnabledIfEnvironmentVariable(named = GivenStore.VARIABLE, matches = ".+")
 @Tag("slow")
+@Tag("mongodb")
 class BackupOnGivenStoreTest {
     private final GivenStore database = GivenStore.fresh().orElseThrow();
     private final int port = FixedPorts.next();

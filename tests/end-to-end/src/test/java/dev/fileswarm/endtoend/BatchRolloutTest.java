@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rollouts in batches on six machines, judged by the log that their hooks write. */
 @Tag("slow")
+@Tag("rollouts")
 class BatchRolloutTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3", "node-4", "node-5", "node-6");
 

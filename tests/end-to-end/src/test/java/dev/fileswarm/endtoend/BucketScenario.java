@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A bucket, a tracker and a publisher. All tests publish the same content, so concurrent classes cannot share a tracker. */
 @ExtendWith(SharedTracker.PerClass.class)
 @Tag("slow")
+@Tag("buckets")
 abstract class BucketScenario {
     private static final AtomicInteger OWNERS = new AtomicInteger();
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What only a chain of changes does. {@link ReadersOfChangesTest} has what it shares with other versions. */
 @Tag("slow")
+@Tag("sync")
 class ChainsTest {
     @TempDir
     Path folder;

@@ -15,6 +15,7 @@ import org.openqa.selenium.Keys;
 /** Files change while Pete has his page open, and the page says what has happened. */
 @NullMarked
 @Tag("slow")
+@Tag("pages")
 class ChangesPageTest {
     private static final String ROW = "[role=row]";
 

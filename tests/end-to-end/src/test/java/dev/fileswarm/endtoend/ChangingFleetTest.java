@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rollouts with archives, and with machines that come and go. */
 @Tag("slow")
+@Tag("rollouts")
 class ChangingFleetTest {
     /** Hangs for a version if a file says so. */
     private static final String HOOK =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code benchmarks/nat} uses real NAT. The tracker is not shared, because {@code doctor} tries all online members.
  */
 @Tag("slow")
+@Tag("transfers")
 class ClosedNetworksTest {
     private static Tracker tracker;
 

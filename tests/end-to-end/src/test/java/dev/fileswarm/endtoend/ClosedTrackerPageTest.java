@@ -11,6 +11,7 @@ import org.openqa.selenium.Keys;
 
 /** The page of a tracker that is for invited machines only, over HTTPS with the tracker's own certificate. */
 @Tag("slow")
+@Tag("pages")
 class ClosedTrackerPageTest {
     @TempDir
     Path folder;

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent writes the completion of a program that it does not know. */
 @Tag("slow")
+@Tag("commands")
 class CompletionTest {
     @TempDir
     Path folder;

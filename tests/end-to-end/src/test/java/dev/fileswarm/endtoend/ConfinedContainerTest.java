@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Both programs on the file systems that hardened containers and pods have. */
 @Tag("slow")
+@Tag("servers")
 class ConfinedContainerTest {
     @TempDir
     Path folder;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** What a publisher with snapshots and a subscriber read and write for a model of 16 shards, as the kernel counts it. */
 @Tag("slow")
+@Tag("artifacts")
 @Needs(Needs.Ability.PROCESS_DETAILS)
 class DiskTrafficTest {
     private static final int SHARDS = 16;

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 @Tag("slow")
+@Tag("transfers")
 class EverythingEndsTest {
     private static final int MEBIBYTE = 1 << 20;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
         matches = ".+",
         disabledReason = "copies the embedded store")
 @Tag("slow")
+@Tag("artifacts")
 class FutureCounterTest {
     private static final String SEQUENCE = "/artifacts/anna/model/sequence";
 

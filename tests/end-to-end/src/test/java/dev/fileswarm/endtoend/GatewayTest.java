@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gateway")
 class GatewayTest {
     private static final int MIB = 1 << 20;
     private static final String GREETING = "Grüße aus Köln, das Café kostet 5 €.";

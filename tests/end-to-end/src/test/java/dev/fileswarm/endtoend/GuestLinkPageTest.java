@@ -16,6 +16,7 @@ import org.openqa.selenium.Keys;
 /** An owner finds a folder on the agent's page and makes a link to it, and a guest opens that link. */
 @Isolated("other tests' agents would announce the address that leads to the other host")
 @Tag("slow")
+@Tag("pages")
 class GuestLinkPageTest {
     private static final String ROW = ".table-row";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A guest sends files from a browser, and is interrupted. {@code -Dupload.mib} sets the size of the dropped folder. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("gateway")
 class GuestUploadTest {
     private static final int MIB = Integer.getInteger("upload.mib", 100);
 

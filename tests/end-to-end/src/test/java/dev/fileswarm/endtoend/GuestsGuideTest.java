@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs every command that docs/guides/guests.md shows behind a prompt. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("gateway")
 class GuestsGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/guests.md");
     private static final Pattern LINK = Pattern.compile("(?m)^http://\\S+/links/\\S+");

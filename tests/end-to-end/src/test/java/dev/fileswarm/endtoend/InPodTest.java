@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sidecar and an init container: process 1 of an unknown account, which can write only to the target's volume. */
 @Tag("slow")
+@Tag("servers")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class InPodTest {
     private static final int TERMINATED = 143;

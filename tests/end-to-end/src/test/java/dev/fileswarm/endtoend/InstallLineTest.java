@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The line that a closed tracker prints, from its page to a joined agent. The archive wraps this checkout's launcher. */
 @Needs(Needs.Ability.INSTALL_LINE)
 @Tag("slow")
+@Tag("packaging")
 class InstallLineTest {
     @TempDir
     static Path folder;

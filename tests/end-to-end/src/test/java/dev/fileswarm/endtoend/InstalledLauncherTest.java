@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher of the packages, with a Java that prints its arguments and a training that only writes the cache files. */
 @Tag("slow")
+@Tag("packaging")
 class InstalledLauncherTest {
     private static final Path PACKAGING =
             Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("packaging");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("members")
 class JoinTest {
     /** As well formed as that of the tracker. */
     private static final String ANOTHERS_SECRET = "AAAAAAAAAAAAAAAAAAAAAAAAG9qf";

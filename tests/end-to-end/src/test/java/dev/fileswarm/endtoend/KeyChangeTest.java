@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The key of anna is replaced while the machine "web" follows her artifact. */
 @NullMarked
 @Tag("slow")
+@Tag("members")
 class KeyChangeTest {
     private static final long HIGHEST_COUNTER = 1_000_000_000_000_000L;
 

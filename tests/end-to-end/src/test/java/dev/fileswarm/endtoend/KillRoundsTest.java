@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dtest.jvm.options="-Dfileswarm.kill.rounds=… -Dfileswarm.kill.seed=… -Dfileswarm.kill.networks=…"
  */
 @WithProcesses
+@Tag("transfers")
 @Isolated("uses every processor")
 class KillRoundsTest {
     private static final int ROUNDS_A_REPORT = 50;

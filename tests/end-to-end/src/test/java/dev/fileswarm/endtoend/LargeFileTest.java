@@ -8,12 +8,14 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Files larger than any memory that the agents are given; the launcher gives them 256 MiB of heap. */
 @WithProcesses
+@Tag("transfers")
 class LargeFileTest {
     /** Offsets beyond 32 bits. */
     private static final long SIZE = (long) TestSize.of(5, 8) << 30;

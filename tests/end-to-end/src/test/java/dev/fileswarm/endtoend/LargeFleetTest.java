@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What agents hear from a tracker with more than 100 event streams. */
 @Tag("slow")
+@Tag("rollouts")
 class LargeFleetTest {
     private final List<Stream<String>> streams = new ArrayList<>();
     private Network network;

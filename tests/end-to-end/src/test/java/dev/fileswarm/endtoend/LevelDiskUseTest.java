@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A training run that pushes every step with {@code --keep}. */
 @Tag("slow")
+@Tag("artifacts")
 class LevelDiskUseTest {
     private static final int PUSHES = TestSize.of(8, 200);
     /** Just large enough for patches. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -13,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A download over a line of 50 ms that loses one packet in a hundred, where TCP with the usual congestion control crawls. */
 @WithProcesses
+@Tag("transfers")
 @Isolated("the choice of transport depends on measured rates")
 class LongLineTest {
     private static final int BYTES = 24 << 20;

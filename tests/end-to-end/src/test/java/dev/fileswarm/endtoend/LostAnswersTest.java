@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose answer is lost after a real tracker has acted. */
 @Tag("slow")
+@Tag("artifacts")
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostAnswersTest {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Machines join, are stolen, reinstalled and scaled in, at a closed tracker. */
 @Tag("slow")
+@Tag("members")
 class MachineLifeTest {
     private static Optional<GivenStore> store;
     private static Path trackerHome;

@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedTracker.class)
+@Tag("offers")
 class MainJobTest {
     private static final int MEBIBYTE = 1 << 20;
 

@@ -44,6 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("hub")
 class MirrorTest {
     private static final int HALF = 600_000;
     private static final byte[] WEIGHTS = random(2 * HALF, 1);

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The agent's metrics and readiness, and the alert rules. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("rollouts")
 class MonitoringTest {
     private static final Path RULES = Fileswarm.CHECKOUT.resolve("packaging/prometheus");
     private static final HttpClient HTTP =

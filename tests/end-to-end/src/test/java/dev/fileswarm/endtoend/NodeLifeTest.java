@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The agents of a chart through installation, upgrades and wiped disks. */
 @Tag("slow")
+@Tag("servers")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class NodeLifeTest {
     private static final String NODE = "ip-10-1-2-3";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Needs(Needs.Ability.PROCESS_DETAILS)
 @Tag("slow")
+@Tag("offers")
 class OwnFilesTest {
     /** Under systemd, the tracker writes its join link to a file. */
     private static final String AS_SERVICE =

@@ -18,6 +18,7 @@ import org.openqa.selenium.WebElement;
 
 /** Ben mistypes, clicks twice and meets taken names on the agent's page. Ann is at a terminal. */
 @Tag("slow")
+@Tag("pages")
 class PageMistakesTest {
     private static final String ROW = "[role=row]";
     private static final String PROBLEM = ".dialog-problem";

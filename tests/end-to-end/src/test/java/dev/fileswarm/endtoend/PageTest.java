@@ -21,6 +21,7 @@ import org.openqa.selenium.WebElement;
 /** Pete does everything on the agent's page, and Paula is at a terminal. One browser goes through every view. */
 @Order(1) // among the longest classes, so it starts first
 @Tag("slow")
+@Tag("pages")
 class PageTest {
     private static final String FILM =
             "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Patches through the commands and a real tracker. The agent's {@code PatchUpdatesTest} has the formats and the other faults. */
 @Tag("slow")
+@Tag("downloads")
 class PatchesTest {
     @TempDir
     Path folder;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A subscriber is pinned by a command and by its settings. */
 @Tag("slow")
+@Tag("rollouts")
 class PinnedMachineTest {
     @TempDir
     Path folder;

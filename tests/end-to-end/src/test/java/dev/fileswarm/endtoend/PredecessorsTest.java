@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 @Tag("slow")
+@Tag("offers")
 class PredecessorsTest {
     private static final int MEBIBYTE = 1 << 20;
 

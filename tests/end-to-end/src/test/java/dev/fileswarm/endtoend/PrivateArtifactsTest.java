@@ -41,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1) // among the longest classes, so it starts first
 @Tag("slow")
+@Tag("members")
 class PrivateArtifactsTest {
     private static final String SECRET = "skunkworks";
     private static final String MISSING = "neverpushed";

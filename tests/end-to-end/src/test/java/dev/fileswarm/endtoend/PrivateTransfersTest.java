@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("members")
 class PrivateTransfersTest {
     private PrivateCluster cluster;
     private Fileswarm anna;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Owners' keys, writer keys and pins, at a closed tracker with a real subscriber. */
 @Tag("slow")
+@Tag("members")
 class PublisherKeysTest {
     private static final String WRITER_KEY = "FILESWARM_WRITER_KEY";
     private static final String JOIN_LINK = "FILESWARM_JOIN_LINK";

@@ -18,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** What {@code push --keep} spares for a machine that is still fetching. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("artifacts")
 class PushKeepTest {
     private static final String OWNER = "keep-owner";
     private static final String WRITER = "keep-writer";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What members see at a tracker whose quotas they use up. */
 @Tag("slow")
+@Tag("members")
 class QuotasTest {
     private static Network network;
 

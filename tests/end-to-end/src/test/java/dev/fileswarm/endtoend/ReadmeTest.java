@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the sessions that the README and docs/reference/rest-api.md show. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("offers")
 class ReadmeTest {
     private static final Path README = Path.of(System.getProperty("fileswarm.launcher"))
             .resolveSibling("README.md")

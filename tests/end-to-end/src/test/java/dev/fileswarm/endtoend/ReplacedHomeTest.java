@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A writer pushes private versions and leaves. The only subscriber is then replaced by new homes on its volume. */
 @Tag("slow")
+@Tag("rollouts")
 class ReplacedHomeTest {
     @TempDir
     Path folder;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
         matches = ".+",
         disabledReason = "copies the embedded store")
 @Tag("slow")
+@Tag("members")
 class RestoredPrivacyTest {
     @Test
     void holders_stop_serving_it_and_the_owner_makes_it_private_again(@TempDir Path folder) throws IOException {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         matches = ".+",
         disabledReason = "copies the embedded store")
 @Tag("slow")
+@Tag("members")
 class RestoredTrackerTest {
     private PrivateCluster cluster;
     private Fileswarm anna;

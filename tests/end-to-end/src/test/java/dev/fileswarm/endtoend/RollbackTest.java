@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The last good version, as a real tracker derives it from a real subscriber's reports. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("rollouts")
 class RollbackTest {
     @TempDir
     Path folder;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A subscriber, the publisher and the tracker are killed in mid-rollout, while a reader checks that {@code current} is whole. */
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 @Tag("slow")
+@Tag("rollouts")
 class RolloutKillsTest {
     private static final List<String> NAMES = List.of("kim", "kay-1", "kay-2");
     private static final List<String> SUBSCRIBERS = NAMES.subList(1, NAMES.size());

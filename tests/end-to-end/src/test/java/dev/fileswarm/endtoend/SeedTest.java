@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("offers")
 class SeedTest {
     @TempDir
     Path folder;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code subscribe --run} on a machine whose agent already runs. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("servers")
 class ServerBesideAgentTest {
     private static final AtomicInteger NODES = new AtomicInteger();
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the {@link ServingScenarios}. {@code -Dserving=SERVER} runs all of them with one {@link ModelServer}. */
 @Tag("slow")
+@Tag("servers")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class ServingTest {
     enum Extent {

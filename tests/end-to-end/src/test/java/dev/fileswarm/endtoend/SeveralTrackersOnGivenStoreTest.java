@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two trackers on one store, and peers that know both. */
 @EnabledIfEnvironmentVariable(named = GivenStore.VARIABLE, matches = ".+")
 @Tag("slow")
+@Tag("mongodb")
 class SeveralTrackersOnGivenStoreTest {
     private static final int LEASE_SECONDS = 30;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs every command that docs/guides/share-files.md shows behind a machine's prompt. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("offers")
 class ShareFilesGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/share-files.md");
     private static final List<String> ANNAS_FILES = List.of(

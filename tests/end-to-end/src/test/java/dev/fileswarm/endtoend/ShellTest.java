@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("chat")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class ShellTest {
     private Path folder;

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 @NullMarked
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("transfers")
 class SitesTest {
     private static final int BYTES = 4 << 20;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @Order(0) // records the cache that speeds up the other classes
 @Tag("slow")
+@Tag("packaging")
 class StartUpCacheTest {
     /** Without trained caches, later processes use this one, which halves their cost. It takes a tenth of the time of a full training. */
     @Test

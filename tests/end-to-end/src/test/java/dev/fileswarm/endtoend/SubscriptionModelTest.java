@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
  */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("rollouts")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class SubscriptionModelTest {
     private static final List<String> FILES = List.of("name", "conf", "lib/code", "lib/data");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -15,6 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Clicks through Swagger UI in a real browser, as somebody does who tries the tracker out. */
 @WithProcesses
+@Tag("pages")
 class SwaggerUiTest {
     private static final int SCREEN_HEIGHT = 768;
     private static final String REGISTER = ".opblock[id$='-registerPeer']";

@@ -14,6 +14,7 @@ import org.openqa.selenium.Keys;
 
 /** Sara shares a folder on her page, and Sam accepts it on his. */
 @Tag("slow")
+@Tag("pages")
 class SyncPageTest {
     private static final String ROW = "[role=row]";
     private static final String DRAFT = "<b>draft.md";

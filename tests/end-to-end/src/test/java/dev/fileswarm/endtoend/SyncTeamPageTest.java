@@ -15,6 +15,7 @@ import org.openqa.selenium.Keys;
 
 /** Sam takes a part of Sara's folder, and both work only on their pages. */
 @Tag("slow")
+@Tag("pages")
 class SyncTeamPageTest {
     @TempDir
     Path folder;

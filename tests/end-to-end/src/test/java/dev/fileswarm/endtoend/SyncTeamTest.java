@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server, its owner's laptop and a colleague, on the command line. */
 @Tag("slow")
+@Tag("sync")
 class SyncTeamTest {
     @TempDir
     Path folder;

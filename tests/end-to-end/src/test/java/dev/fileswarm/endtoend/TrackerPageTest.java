@@ -28,6 +28,7 @@ import org.openqa.selenium.WebElement;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1) // among the longest classes, so it starts first
 @Tag("slow")
+@Tag("pages")
 class TrackerPageTest {
     private static final String ROW = ".table-row";
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator replaces the secrets in a tracker's data folder, and restarts it. */
 @Tag("slow")
+@Tag("tracker")
 class TrackerSecretsTest {
     private final int port = FixedPorts.next();
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example's callback against a real agent, from a stand-in for the Trainer. */
 @Tag("slow")
+@Tag("artifacts")
 class TrainerCallbackTest {
     private static final Path TRAINER =
             Fileswarm.CHECKOUT.resolve("tests/end-to-end/src/test/resources/stand_in_trainer.py");

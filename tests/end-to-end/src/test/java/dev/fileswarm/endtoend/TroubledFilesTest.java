@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("offers")
 class TroubledFilesTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final String NOBODY = "65534";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Updates a folder on the POSIX platform, with a script on the {@code PATH} that makes {@code lsof} hang or fail. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("downloads")
 class UnknownWritersTest {
     private static final String STAND_IN = """
             #!/bin/sh

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A receiver is killed while it updates a folder back and forth between two versions. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Tag("downloads")
 class UpdateKillsTest {
     private static final int FILES = 1_000;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Only the packaged agent shows this: its module for vectors is loaded late, past a start-up cache, and compiled as the launcher says. */
 @ExtendWith(SharedTracker.class)
 @WithProcesses
+@Tag("transfers")
 class VectorHashingTest {
     /** On any processor, as if it had no instructions for SHA. */
     private static final String WITHOUT_SHA = "-Dfileswarm.hash.vectors=true -XX:-UseSHA -Dfileswarm.log.level=INFO";

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.PerClass.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("sync")
 abstract class VersionReadersContract {
     private static final byte[] FILM = BucketScenario.random((9 << 20) + 5, 1);
     private static final byte[] PHOTO = BucketScenario.random((2 << 20) + 1, 2);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @Needs(Needs.Ability.WARM_COMMANDS)
 @Tag("slow")
+@Tag("commands")
 class WarmCommandsTest {
     private static final String SECRET = "only-the-client-has-this";
 

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the 4,096 of our largest page or batch.
  */
 @Tag("slow")
+@Tag("artifacts")
 @ExtendWith(SharedTracker.class)
 class WaysInAndOutTest {
     private static final int MIB = 1 << 20;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A writer rolls versions out to a real subscriber, while the owner's agent is not running. */
 @Tag("slow")
+@Tag("rollouts")
 class WriterRolloutTest {
     @TempDir
     Path folder;

@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Publishing, reading and removing artifacts, over the wire. */
 @Tag("slow")
+@Tag("artifacts")
 class ArtifactsTest {
     private static final String EMPTY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0";
 

@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Chains of changes, over the wire. Each test starts with v1, which has a body, and the change v2 as latest. */
 @Tag("slow")
+@Tag("sync")
 class ChainsTest {
     private TestPeer ann;
     private TestVersion first;

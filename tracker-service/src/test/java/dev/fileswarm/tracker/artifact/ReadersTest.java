@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists of readers, epochs and grants, over the wire. The end-to-end PrivateArtifactsTest shows what each route hides. */
 @Tag("slow")
+@Tag("members")
 class ReadersTest {
     private TestPeer ann;
     private TestPeer ben;

@@ -40,6 +40,7 @@ import tools.jackson.databind.JsonNode;
  * these tests inject failures and compare epochs, which a change to any member's groups raises.
  */
 @Tag("slow")
+@Tag("members")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SuccessionsTest {
     @AutoClose

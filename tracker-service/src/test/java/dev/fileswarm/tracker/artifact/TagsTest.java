@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Moving and removing tags, and removing versions, over the wire. Each test starts with v1, and v2 as latest. */
 @Tag("slow")
+@Tag("artifacts")
 class TagsTest {
     private TestPeer ann;
     private TestVersion first;

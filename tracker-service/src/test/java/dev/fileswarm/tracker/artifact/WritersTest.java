@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lists of writers, and what a writer may do, over the wire. */
 @Tag("slow")
+@Tag("members")
 class WritersTest {
     private TestPeer ann;
     private TestPeer ci;

@@ -25,6 +25,7 @@ import org.springframework.data.mongodb.core.MongoTemplate;
 /** The audit log, as the operator reads it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("members")
 class AuditLogTest {
     private TestTracker tracker;
     private Api operator;

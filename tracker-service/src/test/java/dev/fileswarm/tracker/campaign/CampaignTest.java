@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
  * that the contract has, and never a fault of the tracker.
  */
 @Tag("slow")
+@Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class CampaignTest {
     private static final long SEED = Long.getLong("campaign.seed", 20_261_120);

@@ -25,6 +25,7 @@ import org.springframework.data.mongodb.core.MongoOperations;
 
 /** The store goes away in the middle of an offer or a withdrawal, whose client is told to try again. */
 @Tag("slow")
+@Tag("offers")
 class HalfDoneOffersTest {
     private static TestTracker tracker;
 

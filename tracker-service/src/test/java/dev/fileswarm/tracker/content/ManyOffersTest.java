@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
+@Tag("offers")
 class ManyOffersTest {
     private static final int BATCHES = 21;
 

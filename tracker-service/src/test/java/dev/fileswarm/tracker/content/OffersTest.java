@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Offering, finding and withdrawing files, over the wire. */
 @Tag("slow")
+@Tag("offers")
 class OffersTest {
     TestTracker tracker() {
         return TestTracker.shared();

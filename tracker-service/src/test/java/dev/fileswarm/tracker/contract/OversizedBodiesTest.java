@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Fills each list, map and text of each request in the contract up to the size of a body, for a tracker with a small heap. */
 @Tag("slow")
+@Tag("tracker")
 @Timeout(120)
 class OversizedBodiesTest {
     private static final Duration QUICK = Duration.ofSeconds(5);

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 @Tag("slow")
+@Tag("tracker")
 class CompactionTest {
     private static final int WRITERS = 8;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A collection with indexes answers like one without, whatever was done to it. */
+@Tag("tracker")
 class IndexTest {
     @TempDir
     Path folder;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kill -9} while many write: whatever was acknowledged is there, and nothing else but what was under way. */
 @Tag("slow")
+@Tag("tracker")
 class KillTest {
     private static final int WRITERS = 16;
     private static final int KEYS_PER_WRITER = 4;

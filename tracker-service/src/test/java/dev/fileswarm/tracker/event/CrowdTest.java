@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many streams at one tracker, and readers that do not keep up. */
 @Tag("slow")
+@Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class CrowdTest {
     private static final int AT_ONCE = 16;

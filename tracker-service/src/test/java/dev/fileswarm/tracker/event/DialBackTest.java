@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What the tracker tells a closed holder, and what it tells others about it. */
 @Tag("slow")
+@Tag("tracker")
 class DialBackTest {
     private final TestTracker tracker = TestTracker.shared();
     private final String content = TestContents.ofChunks(3);

@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a client hears on its stream, over the wire. */
 @Tag("slow")
+@Tag("tracker")
 class EventsTest {
     private final List<EventClient> clients = new ArrayList<>();
     private TestPeer ann;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("elections and leases go by the real clock")
 @Timeout(600)
 @Tag("slow")
+@Tag("mongodb")
 class FailoverOnGivenStoreTest {
     private static final int ROUNDS = 3 * ClusterTraffic.WRITERS;
 

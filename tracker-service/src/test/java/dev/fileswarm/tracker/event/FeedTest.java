@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Two trackers on one store. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("tracker")
 class FeedTest {
     private static final Map<String, Object> SETTINGS = Map.of("fileswarm.events.heartbeat", "200ms");
     private TestTracker here;

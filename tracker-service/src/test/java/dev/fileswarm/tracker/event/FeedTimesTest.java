@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** What time does to events and streams, with clocks that the tests move. */
 @Tag("slow")
+@Tag("tracker")
 class FeedTimesTest {
     private static final Map<String, Object> SETTINGS =
             Map.of("fileswarm.events.heartbeat", "200ms", "fileswarm.events.kept-weight", 20);

@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Trackers as real processes that are killed with {@code kill -9}. */
 @Tag("slow")
+@Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class KilledTrackerTest {
     private static final int SENDERS = 4;

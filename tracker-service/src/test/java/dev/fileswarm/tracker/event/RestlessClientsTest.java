@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * going on after the last event that it has.
  */
 @Tag("slow")
+@Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class RestlessClientsTest {
     private static final int CLIENTS = 12;

@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The {@code assignment} and {@code rollout} events. Changes go to one tracker, and streams are open at another. */
 @Tag("slow")
+@Tag("rollouts")
 class RolloutEventsTest {
     private static final String MODEL = "model, large";
 

@@ -32,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 @Needs(Needs.Ability.INSTALL_LINE)
 @Execution(ExecutionMode.SAME_THREAD)
 @Tag("slow")
+@Tag("packaging")
 class InstallScriptTest {
     private static final String SECRET = "Secret-of_28_characters_0123";
     private static final String RECORDING_AGENT = """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** One address cannot hold all of the tracker's connections. All of 127.0.0.0/8 is here, so the callers are real ones. */
 @Tag("slow")
+@Tag("tracker")
 class ConnectionLimitTest {
     private static final int MOST = 20;
 

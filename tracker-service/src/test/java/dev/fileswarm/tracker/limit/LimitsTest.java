@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is too much is refused with a time to come back, and only for whom it is too much. */
 @Tag("slow")
+@Tag("tracker")
 class LimitsTest {
     /** Few enough that they are used up faster than they come back, however slow the machine is. */
     private static final int SIGN_INS = 60;

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Sending to one, reading, and acknowledging, over the wire. */
 @Tag("slow")
+@Tag("chat")
 class MessagesTest {
     TestTracker tracker() {
         return TestTracker.shared();

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** What needs a tracker of its own: everybody online, and clocks that move. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("chat")
 class PeopleTimesTest {
     private TestTracker tracker;
     private TestPeer ann;

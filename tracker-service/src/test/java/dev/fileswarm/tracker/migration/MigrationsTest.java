@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
+@Tag("tracker")
 class MigrationsTest {
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("pages")
 class OverviewTest {
     private static final String PATH = "/api/v1/overview";
 

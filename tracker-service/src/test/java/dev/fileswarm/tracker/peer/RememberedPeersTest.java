@@ -32,6 +32,7 @@ import org.springframework.data.mongodb.core.query.Update;
 /** What one tracker changes and another remembers otherwise: the peer is known to both when it happens. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("members")
 class RememberedPeersTest {
     /** How often the first tracker has asked its store whose a token is, or who has blocked whom. */
     private static final LongAdder QUESTIONS = new LongAdder();

@@ -37,6 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Whatever fails, and wherever, is answered as a problem with a code. */
 @Order(1) // among the longest classes, so it starts first
+@Tag("tracker")
 class ProblemsTest {
     private static TestTracker tracker;
 

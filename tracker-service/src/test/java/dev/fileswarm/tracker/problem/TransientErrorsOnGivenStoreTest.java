@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transient errors of a real MongoDB reach clients as responses that they retry. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
 @Tag("slow")
+@Tag("mongodb")
 class TransientErrorsOnGivenStoreTest {
     @Test
     void they_are_answered_with_503_and_retry_after(@TempDir Path folder) throws IOException {

@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Batches, pauses and canary groups, over the wire. Subscribers read their assignments at another tracker than they report to. */
 @Tag("slow")
+@Tag("rollouts")
 class BatchesTest extends RolloutFixture {
     private static final Map<String, String> ONE_BY_ONE = Map.of("canary", "1", "batch", "1");
 

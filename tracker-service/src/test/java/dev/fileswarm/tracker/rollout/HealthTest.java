@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Health and soaks through the REST API. {@link ServingRulesTest} has the rules' corner cases. */
 @Tag("slow")
+@Tag("rollouts")
 class HealthTest extends RolloutFixture {
 
     private TestRollout rollout;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A rollout above the size at which changes are coalesced and records are cached. */
 @Tag("slow")
+@Tag("rollouts")
 class LargeRolloutTest {
     @Test
     void it_advances_without_a_reader_and_a_failure_halts_it_at_once() {

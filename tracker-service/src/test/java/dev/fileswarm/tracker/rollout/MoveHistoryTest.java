@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A tag's recent moves and their outcomes, over the wire. */
 @Tag("slow")
+@Tag("rollouts")
 class MoveHistoryTest extends RolloutFixture {
     @Test
     void a_move_is_good_if_it_was_released_and_became_live_more_often_than_it_failed() {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A jump of the tracker's clock stands for an outage in which every lease expired. */
 @Tag("slow")
+@Tag("rollouts")
 class RolloutAfterOutageTest {
     @Test
     void the_first_subscriber_to_return_does_not_pass_a_gate_alone() {

@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Subscriptions and assignments, over the wire. */
 @Tag("slow")
+@Tag("rollouts")
 class SubscriptionsTest extends RolloutFixture {
 
     @Test

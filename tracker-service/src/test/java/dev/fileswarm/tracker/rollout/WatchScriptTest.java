@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script for CI jobs in docs/reference/rest-api.md. */
 @Tag("slow")
+@Tag("rollouts")
 class WatchScriptTest extends RolloutFixture {
     private static final String FIRST_WORD = "artifact=ann/model";
 

@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Listings and searches over the wire. The listings are written from docs/internals/search.md alone. */
 @Tag("slow")
+@Tag("offers")
 public class PathSearchTest {
     private TestPeer ann;
     private TestPeer ben;

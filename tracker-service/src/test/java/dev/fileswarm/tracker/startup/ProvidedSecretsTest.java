@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Secrets from files, at two trackers on one store. */
 @Tag("slow")
+@Tag("tracker")
 class ProvidedSecretsTest {
     private static final Terms NODES = new Terms(null, null, List.of("nodes"), null, true, false, null, 60, null);
 

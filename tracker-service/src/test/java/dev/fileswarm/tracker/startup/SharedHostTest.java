@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a tracker that runs as a system service shows to the other accounts of its host. */
 @Needs(Needs.Ability.PROCESS_DETAILS)
 @Tag("slow")
+@Tag("tracker")
 class SharedHostTest {
     /** Sets up both streams as systemd does. */
     private static final String AS_SERVICE =

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tracker as a process of its own, closed and over HTTPS, from its first line to its end. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("tracker")
 class TrackerProcessTest {
     private static final Pattern JOIN_LINK = Pattern.compile("  join link   (https://[^#]+)#([\\w-]{43})\\.([\\w-]+)");
 

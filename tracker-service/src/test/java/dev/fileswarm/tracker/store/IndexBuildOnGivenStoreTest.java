@@ -24,6 +24,7 @@ import org.springframework.data.mongodb.core.index.Index;
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
+@Tag("mongodb")
 class IndexBuildOnGivenStoreTest {
     @TempDir
     Path folder;

@@ -33,6 +33,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Has a tracker do all that it can do, and then the store explain each query that was seen. */
 @Tag("slow")
+@Tag("tracker")
 class QueriesTest {
     @Configuration(proxyBeanMethods = false)
     static class Listening {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("tracker")
 class StoreGaugesTest {
     @Test
     void a_scrape_does_not_wait_for_a_store_that_is_down(@TempDir Path folder) {

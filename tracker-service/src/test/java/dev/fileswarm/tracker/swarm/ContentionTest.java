@@ -41,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 /** Many clients at the same things at once, and on two trackers: each answer was true, and so is what is left. */
 @Timeout(600)
 @Tag("slow")
+@Tag("offers")
 class ContentionTest {
     private static final int CLIENTS = 32;
 

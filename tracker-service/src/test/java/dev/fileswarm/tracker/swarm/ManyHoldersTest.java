@@ -33,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A swarm of thousands, of whom nearly all are away. */
 @Tag("slow")
+@Tag("offers")
 class ManyHoldersTest {
     private static final int AWAY = 2_500;
 

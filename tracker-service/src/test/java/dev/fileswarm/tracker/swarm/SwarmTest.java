@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Announcing what one holds, and finding holders, over the wire. */
 @Tag("slow")
+@Tag("offers")
 class SwarmTest {
     TestTracker tracker() {
         return TestTracker.shared();

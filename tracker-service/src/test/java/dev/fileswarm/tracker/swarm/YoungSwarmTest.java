@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Thousands who hold one chunk each, and one who holds them all. */
 @Tag("slow")
+@Tag("offers")
 class YoungSwarmTest {
     private static final int OTHERS = 4_000;
 

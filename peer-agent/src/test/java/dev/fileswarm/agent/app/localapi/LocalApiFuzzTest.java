@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Whatever comes to the local API, or from something that passes for it: an answer in words, and the next one is served. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Tag("commands")
 class LocalApiFuzzTest {
     private static final int REQUESTS = Boolean.getBoolean("fileswarm.test.long") ? 120 : 30;
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends too much to each route of the local API, the page and the gateway that reads a body, at an agent with a small heap. */
 @Tag("slow")
+@Tag("commands")
 @Timeout(120)
 class OversizedRequestsTest {
     private static final Pattern PAGE_ROUTE = Pattern.compile("api\\.(?:call|action|stream)\\(\\s*\"([^\"]+)\"");

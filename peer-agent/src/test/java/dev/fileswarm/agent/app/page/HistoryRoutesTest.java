@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Previews, restores and conflicts through the page's routes, between real agents. */
 @Tag("slow")
+@Tag("history")
 class HistoryRoutesTest {
     private static final ArtifactFile NOTES = new ArtifactFile(ArtifactId.parse("anna/docs"), "lab/notes");
 

@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What the page's routes tell about trees, transfers and conversations, between real agents. */
 @Tag("slow")
+@Tag("pages")
 class PageDataTest {
     @TempDir
     Path folder;

@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a browser may ask of the agent, and what it may not. */
 @Tag("slow")
+@Tag("pages")
 class PageRoutesTest {
     private static final String CONTENT = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad-3";
 

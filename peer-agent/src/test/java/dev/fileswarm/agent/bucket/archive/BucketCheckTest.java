@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code doctor} and {@code subscribe} find out about a store. */
 @Tag("slow")
+@Tag("buckets")
 class BucketCheckTest {
     @TempDir
     Path home;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The variables and profiles of the AWS command line. The mock is also STS and the portal of single sign-on. */
 @Tag("slow")
+@Tag("buckets")
 class AwsConfigurationTest {
     @TempDir
     Path home;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract on the server of {@code .ci/s3}, through the SDK. */
 @Tag("slow")
+@Tag("buckets")
 class ServerObjectStoreTest extends ObjectStoreContract {
     private static ServerBucket bucket;
     private static ObjectStore client;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure gives the server's reason, and advice only for a known cause. */
 @Tag("slow")
+@Tag("buckets")
 class StoreErrorsTest {
     @TempDir
     Path home;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that differ from AWS, or fail for a while. */
 @Tag("slow")
+@Tag("buckets")
 class StoreQuirksTest {
     @TempDir
     Path home;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands beside an agent whose address file has the previous revision. */
 @Tag("slow")
+@Tag("commands")
 class AgentUpgradeTest {
     private AgentHomes homes;
     private Path file;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Order(1) // among the longest classes, so it starts first
 @Tag("slow")
+@Tag("commands")
 class BackgroundAgentTest {
     private static final String NOBODYS_FILE = "abababababababababababababababababababababababababababababababab-8";
 

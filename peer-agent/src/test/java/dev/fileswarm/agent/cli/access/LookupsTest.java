@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that ask the tracker beside a running agent. */
 @Tag("slow")
+@Tag("commands")
 class LookupsTest {
     private static final ContentId CONTENT = ContentId.parse("a".repeat(64) + "-8");
 

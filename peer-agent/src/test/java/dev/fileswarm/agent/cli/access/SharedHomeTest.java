@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A home whose agent runs on another host, as over NFS. A process here happens to have that agent's id. */
 @Timeout(60)
 @Tag("slow")
+@Tag("commands")
 class SharedHomeTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

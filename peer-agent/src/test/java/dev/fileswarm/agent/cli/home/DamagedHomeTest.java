@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * is. Nothing that was in it is thrown away, and all is well when it is put right.
  */
 @Tag("slow")
+@Tag("commands")
 class DamagedHomeTest {
     private static final long SEED = Long.getLong("fileswarm.fuzz.seed", 20_261_120);
     private static final int MUTATIONS = Integer.getInteger("fileswarm.fuzz.inputs", 10);

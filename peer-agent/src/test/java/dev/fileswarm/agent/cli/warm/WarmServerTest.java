@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs(Ability.WARM_COMMANDS)
 @Timeout(60)
 @Tag("slow")
+@Tag("commands")
 class WarmServerTest {
     private interface Body {
         int run(Surroundings surroundings) throws Exception;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("downloads")
 class CatalogueTest {
     private final TestContent content = new TestContent(ChunkLayout.ofChunkSize(100_000, 20_000));
     private final TestContent other = TestContent.standard(500);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("downloads")
 class FoldersTest {
     @Test
     void a_deletion_waits_until_the_file_system_has_released_a_file(@TempDir Path scratch) throws Exception {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 @Tag("slow")
+@Tag("downloads")
 class PartFileCrashTest {
     private static final String NAME = "killed";
     private static final int THREADS = 3;

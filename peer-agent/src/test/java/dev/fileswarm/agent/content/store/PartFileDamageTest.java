@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("downloads")
 class PartFileDamageTest {
     private static final String NAME = "damaged";
     private static final ChunkIndex PARTIAL = new ChunkIndex(2);

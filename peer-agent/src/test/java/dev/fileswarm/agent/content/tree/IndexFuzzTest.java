@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Indexes, tree ids and patterns from strangers are canonical and safe, or refused in words. */
 @Tag("slow")
+@Tag("artifacts")
 class IndexFuzzTest {
     private static final int INPUTS = 5_000;
 

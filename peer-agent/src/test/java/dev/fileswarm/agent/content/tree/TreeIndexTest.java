@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("artifacts")
 class TreeIndexTest {
     @TempDir
     Path folder;

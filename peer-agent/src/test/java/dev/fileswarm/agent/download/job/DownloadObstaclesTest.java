@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads that find something in their way: other files, other downloads, a full disk, a file that was deleted. */
 @Tag("slow")
+@Tag("downloads")
 class DownloadObstaclesTest extends ProviderAndAgent {
     @Test
     void a_file_that_was_deleted_is_fetched_again_and_one_of_somebody_else_is_left_alone() throws Exception {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The permissions of downloads follow the command, and not the agent that writes them. */
 @Tag("slow")
+@Tag("downloads")
 class DownloadPermissionsTest extends ProviderAndAgent {
     private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));

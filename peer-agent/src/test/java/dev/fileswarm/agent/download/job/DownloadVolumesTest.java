@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** Downloads onto file systems that lack something. */
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class DownloadVolumesTest extends ProviderAndAgent {
     private FetchRequest request(Path target, List<Integer> chunks) {
         FetchTarget destination = new FetchTarget(

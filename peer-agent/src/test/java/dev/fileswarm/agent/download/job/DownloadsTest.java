@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Order(1) // among the longest classes, so it starts first
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class DownloadsTest extends ProviderAndAgent {
     @Test
     void a_download_left_to_the_agent_finishes_by_itself_and_stays_listed() throws Exception {

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Order(1) // starts early, because it waits for long
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("downloads")
 class LeftDownloadsTest extends ProviderAndAgent {
     /** A hole takes no room on the disk, and minutes to hash. */
     private static final ContentId HUGE =

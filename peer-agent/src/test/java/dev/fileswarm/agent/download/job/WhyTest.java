@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What agents say of downloads over real links: each bound is made, and then found. */
 @Tag("slow")
+@Tag("downloads")
 class WhyTest {
     private static final AgentListener NOBODY = event -> {};
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 /** Updates by deltas between real agents. The bytes are random, and no block survives training, so only a delta saves any. */
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class DeltaUpdatesTest extends SubscriberFixture {
     private static final int TENSOR_BYTES = 600_000;
 

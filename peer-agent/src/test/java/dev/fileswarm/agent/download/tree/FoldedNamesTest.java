@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ben's copy is on exFAT, which ignores case as a Mac's disk does. */
 @Tag("slow")
+@Tag("downloads")
 class FoldedNamesTest {
     @TempDir
     Path folder;

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The unfinished download of one version is a source for the next. */
 @Tag("slow")
+@Tag("downloads")
 @Timeout(60)
 class OvertakenDownloadsTest extends SubscriberFixture {
     private static final int SIZE_BYTES = 8 << 20;

@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Updates by patches between real agents. A report's {@code bytes} are those that the patch did not give. */
 @Timeout(120)
 @Tag("slow")
+@Tag("downloads")
 @Order(1) // among the longest classes, so it starts first
 class PatchUpdatesTest extends SubscriberFixture {
     private static final String NO_PATCH = "no patch (machines still reuse unchanged data): ";

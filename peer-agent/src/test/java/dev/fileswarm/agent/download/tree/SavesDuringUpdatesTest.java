@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Ben works in his folder while an update replaces its files. CI runs this class on both platforms, whose steps differ. */
 @Tag("slow")
+@Tag("downloads")
 class SavesDuringUpdatesTest {
     /** More than any path has, unless it is changed meanwhile. */
     private static final int STEPS = 15;

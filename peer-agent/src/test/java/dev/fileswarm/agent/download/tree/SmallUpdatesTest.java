@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The budgets of an update that changes one small file. They are counted, never timed. */
 @Tag("slow")
+@Tag("downloads")
 class SmallUpdatesTest extends SubscriberFixture {
     @BeforeEach
     void rollOutTwoVersions() throws Exception {

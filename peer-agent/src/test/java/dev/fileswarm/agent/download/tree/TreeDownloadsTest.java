@@ -66,6 +66,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class TreeDownloadsTest {
     private static final int CHUNK_BYTES = 256 << 10;
 

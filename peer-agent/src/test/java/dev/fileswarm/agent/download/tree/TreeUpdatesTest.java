@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class TreeUpdatesTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An upgrade may remove the Java runtime under a process that still has hooks and servers to start. */
 @Tag("slow")
+@Tag("rollouts")
 @Timeout(60)
 class RemovedRuntimeTest {
     /** Java finds its folder by the real paths of its program and libraries, so those cannot be links. */

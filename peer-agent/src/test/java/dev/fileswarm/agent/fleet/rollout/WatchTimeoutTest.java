@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Watches on an injected clock. In the tests of limits, each state of a rollout lasts 20 minutes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("rollouts")
 class WatchTimeoutTest {
     private static final Step[] ADVANCING = {
         Step.of("released", "web downloading copied 1"),

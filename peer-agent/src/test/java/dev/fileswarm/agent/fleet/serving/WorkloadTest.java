@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock stands in for the server's port, and the file {@code loaded} for its answers. */
 @Tag("slow")
+@Tag("servers")
 @Timeout(60)
 class WorkloadTest implements Workload.Listener {
     private static final String SERVER = """

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an attachable subscription tells the tracker, and that no earlier release takes it for a plain one. */
 @Tag("slow")
+@Tag("servers")
 class AttachableRolloutTest extends SubscriberFixture {
     @Test
     void without_a_hook_it_takes_the_first_version_at_once_and_no_turn_as_a_canary() throws Exception {

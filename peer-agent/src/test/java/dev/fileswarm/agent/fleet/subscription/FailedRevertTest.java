@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The server is dead, so the hook fails for every version. */
 @Tag("slow")
+@Tag("rollouts")
 class FailedRevertTest extends SubscriberFixture {
 
     private Path dead;

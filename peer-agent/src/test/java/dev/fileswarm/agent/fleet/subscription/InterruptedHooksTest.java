@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hook of v2 never returns. */
 @Tag("slow")
+@Tag("rollouts")
 class InterruptedHooksTest extends SubscriberFixture {
     @BeforeEach
     void hangInTheHook() throws Exception {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The tag moves before the download has ended. */
 @Tag("slow")
+@Tag("rollouts")
 class MovingTagTest extends SubscriberFixture {
 
     @Test

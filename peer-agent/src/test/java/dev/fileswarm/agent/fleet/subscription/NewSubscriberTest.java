@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A machine without a version subscribes while v2 is being rolled out. */
 @Tag("slow")
+@Tag("rollouts")
 class NewSubscriberTest extends SubscriberFixture {
     @ParameterizedTest
     @ValueSource(strings = {"staging", "canary", "paused", "rolling", "halted"})

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("rollouts")
 class PartialSubscriptionTest extends SubscriberFixture {
     @Test
     void updates_and_repairs_keep_to_the_part() throws Exception {

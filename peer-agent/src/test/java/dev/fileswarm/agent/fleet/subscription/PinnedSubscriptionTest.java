@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ben keeps v1 and runs v2, and then pins his folder. */
 @Tag("slow")
+@Tag("rollouts")
 class PinnedSubscriptionTest extends SubscriberFixture {
     @BeforeEach
     void rollOutTwoVersions() throws Exception {

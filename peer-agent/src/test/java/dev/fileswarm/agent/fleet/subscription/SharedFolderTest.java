@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each subscriber of a folder is live only by its own hook. */
 @Tag("slow")
+@Tag("rollouts")
 class SharedFolderTest extends SubscriberFixture {
 
     @Test

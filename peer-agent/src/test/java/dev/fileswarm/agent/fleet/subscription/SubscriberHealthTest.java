@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("rollouts")
 class SubscriberHealthTest extends SubscriberFixture {
     /** Holds a lock in place of a port, until the file {@code crash-vN} exists. */
     private static final ServerCommand SERVER = new ServerCommand("""

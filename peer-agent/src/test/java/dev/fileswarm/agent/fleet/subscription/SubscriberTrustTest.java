@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a subscriber does with what the tracker tells it. */
 @Tag("slow")
+@Tag("rollouts")
 class SubscriberTrustTest extends SubscriberFixture {
     @Test
     void a_version_is_staged_until_it_is_this_machines_turn() throws Exception {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("rollouts")
 class SubscriptionHooksTest extends SubscriberFixture {
     @Test
     void the_hook_runs_after_the_switch_and_gets_names_as_variables_only() throws Exception {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A download is moved to another disk, and a link takes its place. */
 @Tag("slow")
+@Tag("artifacts")
 class MovedFoldersTest extends SubscriberFixture {
     /** Copies, since files on another disk have new inodes. */
     private void moveAndLink(Path path) throws Exception {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A version that was pushed in place outlives edits of its folder. */
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class PushCacheTest {
     private final TestTree tree = new TestTree()
             .file("README.md", "hello")

@@ -58,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pushed and downloaded trees as sources: across restarts, edits and withdrawal. */
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class SharedTreesTest {
     @TempDir
     Path folder;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ben has pushed three snapshots to Anna's artifact. */
 @Tag("slow")
+@Tag("artifacts")
 class WriterCleanupTest extends SubscriberFixture {
     private final List<String> trees = new ArrayList<>();
     private final List<Path> snapshots = new ArrayList<>();

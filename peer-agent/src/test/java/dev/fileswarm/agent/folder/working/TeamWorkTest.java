@@ -59,6 +59,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /** Two writers and a reader work in a private artifact at random, with real agents. The {@link TeamModel} judges every result. */
 @Timeout(300)
 @Tag("slow")
+@Tag("watches")
 class TeamWorkTest {
     private static final String ARTIFACT = "anna/docs";
     private static final int STEPS = 200;

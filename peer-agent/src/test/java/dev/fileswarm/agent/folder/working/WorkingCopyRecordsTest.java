@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an agent makes of the copies that a crash or an earlier release has left without a working copy. */
 @Tag("slow")
+@Tag("watches")
 class WorkingCopyRecordsTest extends SubscriberFixture {
     /** Stops the agent, and returns the folder of its only copy. */
     private Path dropRecords(String name) throws IOException {

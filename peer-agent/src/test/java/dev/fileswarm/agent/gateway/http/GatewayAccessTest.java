@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("gateway")
 class GatewayAccessTest {
     private static final String FILE = "/files/page.html";
     private static final String TEXT = "<p>hello";

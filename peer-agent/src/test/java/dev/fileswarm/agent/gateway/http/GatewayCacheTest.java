@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(90)
 @Tag("slow")
+@Tag("gateway")
 class GatewayCacheTest {
     private static final int MIB = 1 << 20;
     private static final int CHUNK = 256 << 10;

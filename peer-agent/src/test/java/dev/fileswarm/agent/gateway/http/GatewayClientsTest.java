@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(90)
 @Tag("slow")
+@Tag("gateway")
 class GatewayClientsTest {
     private TreeAgents agents;
     private Path folder;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a guest gets when the subject of a link is removed, replaced or pushed again. */
 @Timeout(90)
 @Tag("slow")
+@Tag("gateway")
 class GatewayLinkSubjectsTest {
     /** More than the sockets' buffers hold, so that the gateway has not read the following file yet. */
     private static final int LARGE_BYTES = 12 << 20;

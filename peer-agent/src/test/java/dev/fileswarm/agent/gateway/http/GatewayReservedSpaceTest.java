@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
 @Tag("slow")
+@Tag("gateway")
 class GatewayReservedSpaceTest {
     @Test
     void aGatewayWithoutSpareRoomServesEverythingAndCachesLittle(@TempDir Path folder) throws Exception {

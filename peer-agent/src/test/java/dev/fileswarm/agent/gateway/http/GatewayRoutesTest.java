@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("gateway")
 class GatewayRoutesTest {
     private static final byte[] VIDEO = randomBytes(1, 700_000);
     private static final byte[] WEIGHTS = randomBytes(2, 1_500_000);

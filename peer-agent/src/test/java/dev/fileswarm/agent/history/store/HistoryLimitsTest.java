@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A large file changes every hour, on a small disk. Under {@code -Plong} it has 1 GiB, and does so for a month. */
 @Tag("slow")
+@Tag("history")
 class HistoryLimitsTest {
     private static final ArtifactId FILMS = ArtifactId.parse("anna/films");
     private static final boolean IS_LONG = Boolean.getBoolean("fileswarm.test.long");

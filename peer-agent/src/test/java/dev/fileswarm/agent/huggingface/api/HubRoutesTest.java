@@ -42,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("hub")
 @Order(1) // among the longest classes, so it starts first
 class HubRoutesTest {
     private static final Map<String, String> FILES =

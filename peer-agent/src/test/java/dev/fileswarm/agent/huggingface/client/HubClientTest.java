@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The hub's client against a stand-in, with its delays recorded instead of waited for. */
 @Timeout(30)
 @Tag("slow")
+@Tag("hub")
 class HubClientTest {
     private static final HubSource SOURCE = HubSource.parse("hf://org/model");
     private static final String WEIGHTS = "0123456789";

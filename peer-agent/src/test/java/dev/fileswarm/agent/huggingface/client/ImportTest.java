@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("hub")
 class ImportTest {
     private static final Map<String, String> FILES =
             Map.of("config.json", "{}", "model.bin", "weights", "onnx/model.bin", "other weights");

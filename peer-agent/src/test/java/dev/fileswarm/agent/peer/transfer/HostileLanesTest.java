@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mallory is a member with a link to Bob, and plays the other end of TCP lanes frame by frame. */
 @Tag("slow")
+@Tag("transfers")
 class HostileLanesTest extends LaneFixture {
     private static final Route LANE = Route.tcpLane(2);
 

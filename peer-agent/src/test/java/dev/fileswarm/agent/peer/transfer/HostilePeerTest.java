@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Bob serves Alice, and Mallory tries everything over real sockets. After each attempt Alice is still served. */
 @Timeout(120)
 @Tag("slow")
+@Tag("transfers")
 class HostilePeerTest {
     private static final int MIB = 1024 * 1024;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Limits over real sockets. That nothing is slower than its limit only holds where the machine has time. */
 @Timeout(120)
+@Tag("transfers")
 class LimitsTest {
     private static final long RATE = 4_000_000;
     /** What may go before the limit shows: a tenth of a second, a turn of each socket, and a lane's buffer. */

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which links there are: found, shared, kept, turned away, ended. */
 @Timeout(60)
 @Tag("slow")
+@Tag("transfers")
 class PeerPoolLinksTest {
     private static final int MIB = 1024 * 1024;
     private static final int ROUNDS = 15;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever bytes come, a frame or an error in words comes of them. */
 @Tag("slow")
+@Tag("transfers")
 class FrameFuzzTest {
     private static final long INPUTS_PER_SEED = 20_000;
 

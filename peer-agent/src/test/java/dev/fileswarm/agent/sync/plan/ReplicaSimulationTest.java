@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the real planner through random stories. {@code -Dsync.seed=N} repeats one of them. */
 @org.junit.jupiter.api.Tag("slow")
+@Tag("sync")
 class ReplicaSimulationTest {
     private static final int SEEDS =
             Integer.getInteger("sync.seeds", Boolean.getBoolean("fileswarm.test.long") ? 200_000 : 2_000);

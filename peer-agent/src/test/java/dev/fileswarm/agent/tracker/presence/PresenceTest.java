@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A presence against a tracker over real sockets. */
 @Tag("slow")
+@Tag("transfers")
 class PresenceTest {
     private static final PeerName ALICE = new PeerName("alice");
     private static final ContentId CONTENT =

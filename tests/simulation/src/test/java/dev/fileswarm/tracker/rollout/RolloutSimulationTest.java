@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Seeded rollouts, in which the agent's state machine runs against the tracker's. {@code -Drollout.seeds} sets their number. */
+@Tag("rollouts")
 class RolloutSimulationTest {
     private static final int SEEDS =
             Integer.getInteger("rollout.seeds", Boolean.getBoolean("fileswarm.test.long") ? 3_000 : 150);

@@ -43,6 +43,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Where a peer is said to be: what the connection shows, what a trusted proxy says, what the tracker verified. */
 @Tag("slow")
+@Tag("members")
 class AddressesTest {
     private static final int MANY_BYTES = 300;
 

@@ -31,6 +31,7 @@ import org.springframework.data.mongodb.core.MongoTemplate;
 /** Joining a closed tracker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("members")
 class InvitationsTest {
     private TestTracker tracker;
     private Api operator;

@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Two trackers deregister a name at once, and the slower one goes on when somebody else has it. */
 @Tag("slow")
+@Tag("members")
 class LateRemovalTest {
     private static TestTracker tracker;
 

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 /** Groups, reusable names, ephemeral members and the operator's list. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("members")
 class MembersTest {
     private TestTracker tracker;
     private Api operator;

@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What time alone brings about, with a clock that the tests move. */
 @Tag("slow")
+@Tag("members")
 class PeerTimesTest {
     private static final Map<String, Object> EXACT_CLOCK = Map.of("fileswarm.store.max-clock-skew", "2s");
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Leases that expire while the store is unreachable, as during a slow election of a replica set. */
 @Tag("slow")
+@Tag("members")
 class PresenceAfterOutageTest {
     private static final PeerName ALIVE = new PeerName("alive");
     private static final PeerName GONE = new PeerName("gone");

@@ -24,6 +24,7 @@ import picocli.CommandLine;
 
 /** What a restored tracker believes about a machine that has not reported since. Each test has its own artifact. */
 @Tag("slow")
+@Tag("tracker")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AfterRestoreTest {
     private static final String ARCHIVES = "/api/v1/archives/ann/live";

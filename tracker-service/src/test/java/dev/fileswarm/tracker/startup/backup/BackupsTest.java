@@ -26,6 +26,7 @@ import picocli.CommandLine;
 
 /** Backups, restores and refused starts, on stores with a few documents and without Spring. */
 @Tag("slow")
+@Tag("tracker")
 class BackupsTest extends BackupFixture {
     @Test
     void a_restore_brings_back_the_current_documents_and_the_secrets() throws IOException {

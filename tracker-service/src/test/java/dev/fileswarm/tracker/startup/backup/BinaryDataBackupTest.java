@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("tracker")
 class BinaryDataBackupTest extends BackupFixture {
     @Test
     void a_restored_tracker_rebuilds_its_index_from_the_listings() {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Scheduled backups on a volume of three pages. Each file takes one. */
 @Tag("slow")
+@Tag("tracker")
 class FullBackupVolumeTest extends BackupFixture {
     private BackupFolder volume;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A tracker with the chart's options loses its volume. */
 @Tag("slow")
+@Tag("tracker")
 class ScheduledBackupsTest {
     @Test
     void a_member_keeps_its_session_when_the_tracker_recovers(@TempDir Path volumes, @TempDir Path backups) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An arbiter keeps the primary elected without its secondary, so the store answers reads but acknowledges no write. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
 @Tag("slow")
+@Tag("mongodb")
 @Timeout(300)
 class LostMajorityOnGivenStoreTest {
     private static final String READINESS = "/actuator/health/readiness";

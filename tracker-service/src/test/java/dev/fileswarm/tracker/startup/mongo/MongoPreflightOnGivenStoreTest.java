@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each wrong setting for a real MongoDB is reported with its own cause. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
 @Tag("slow")
+@Tag("mongodb")
 class MongoPreflightOnGivenStoreTest {
     @TempDir
     Path folder;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A closed tracker behind a certificate of its own making. */
 @Tag("slow")
+@Tag("members")
 class JoinCommandTest {
     private static final String SECRET = "the-secret-of-this-test0lglW";
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** update, logout, deregister, who, fingerprint. */
 @Order(1) // among the longest classes, so it starts first
 @Tag("slow")
+@Tag("members")
 class MemberCommandsTest {
     @TempDir
     Path folder;

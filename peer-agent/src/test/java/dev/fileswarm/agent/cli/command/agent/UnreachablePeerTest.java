@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations in which a peer cannot be reached or cannot start, and what its commands say about them. */
 @Tag("slow")
+@Tag("transfers")
 class UnreachablePeerTest {
     @TempDir
     Path folder;

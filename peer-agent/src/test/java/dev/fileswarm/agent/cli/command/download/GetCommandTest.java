@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class GetCommandTest {
     private static final String COMPOSED = "th\u00e9.txt";
     private static final String DECOMPOSED = "the\u0301.txt";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 @Tag("slow")
+@Tag("downloads")
 class GetTargetsTest {
     private static final int LARGE_BYTES = 1 << 20;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("downloads")
 class LostVersionsTest {
     private static final String CAUSE = "anna has changed or withdrawn the files of ";
 

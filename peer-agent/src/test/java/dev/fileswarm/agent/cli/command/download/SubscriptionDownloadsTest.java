@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code why} and {@code downloads} show subscriptions. */
 @Tag("slow")
+@Tag("rollouts")
 @Timeout(60)
 class SubscriptionDownloadsTest {
     @TempDir

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is said of a download that runs between two agents, from what they measure. */
 @Tag("slow")
+@Tag("downloads")
 class WhyCommandTest {
     @TempDir
     Path folder;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts run in the shells that they are for. */
 @Tag("slow")
+@Tag("commands")
 class CompletionCommandTest {
     @TempDir
     Path folder;

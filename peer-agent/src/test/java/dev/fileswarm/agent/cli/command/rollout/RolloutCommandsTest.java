@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("rollouts")
 @Order(1) // among the longest classes, so it starts first
 class RolloutCommandsTest {
     private AgentHomes homes;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class BrowsingTest {
     private static final List<String> ODD_NAMES =
             List.of("it's  $5 *.md", "a:b\\c \"d\"", "tab\tand\nline", "end ", "-u\u0308\u202e");

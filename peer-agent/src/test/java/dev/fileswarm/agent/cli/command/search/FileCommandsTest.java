@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** list, search, search-file, search-chunk. */
 @Tag("slow")
+@Tag("offers")
 class FileCommandsTest {
     private static final ContentId REPORT = content("aaaaaaaa", 1_000_000);
     private static final ContentId FILM = content("aaaabbbb", 5_000_000_000L);

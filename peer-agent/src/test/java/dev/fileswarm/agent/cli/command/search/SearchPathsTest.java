@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code search} shows of pushed folders. The end-to-end PublisherKeysTest has a real tracker and a CI job. */
 @Tag("slow")
+@Tag("offers")
 class SearchPathsTest {
     private static final String LONG_PATH = "protocols/".repeat(20) + "blot.md";
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A finding of the review would end the seed of docker-compose.yml at each start. */
 @Tag("slow")
+@Tag("offers")
 class ComposeSeedTest extends TwoWritersFixture {
     @Test
     void the_default_folder_can_be_offered() throws Exception {

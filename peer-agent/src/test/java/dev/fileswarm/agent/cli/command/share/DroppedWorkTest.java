@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A push or a sync does not drop or mix up what an artifact has, and fresh builds, checkpoints and fixes need no option. */
 @Tag("slow")
+@Tag("history")
 class DroppedWorkTest extends TwoWritersFixture {
     @Test
     void an_older_working_copy_does_not_undo_a_colleagues_fix() throws IOException {

@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A folder that is restored over another one names the files that its version lacks, and {@code --delete} removes them. */
 @Tag("slow")
+@Tag("watches")
 class ExtraFilesTest extends TwoWritersFixture {
     /** Makes v2, which changes {@code test/a} and adds {@code test/override} and {@code test/new/x}. */
     private void pushAdditions() throws Exception {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a newcomer types first does what it says, or names the command that does. */
 @Tag("slow")
+@Tag("artifacts")
 class FirstGuessesTest extends TwoWritersFixture {
     private static HttpResponse<String> fetch(Ran link) throws Exception {
         String url = link.out().lines().findFirst().orElseThrow().replaceFirst("//[^/]+:", "//127.0.0.1:");

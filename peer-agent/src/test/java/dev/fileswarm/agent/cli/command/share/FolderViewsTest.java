@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code shares}, {@code offer} and {@code seed} say of Anna's private folder, which Ben may read. */
 @Timeout(60)
 @Tag("slow")
+@Tag("artifacts")
 class FolderViewsTest {
     @TempDir
     Path folder;

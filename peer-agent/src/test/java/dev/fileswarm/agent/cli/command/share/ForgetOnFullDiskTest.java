@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A running agent reports a full disk as such, also from a call that does not expect one. */
 @NullMarked
 @Tag("slow")
+@Tag("history")
 class ForgetOnFullDiskTest extends TwoWritersFixture {
     @Test
     void erasing_a_version_on_a_full_disk_fails_with_disk_full() throws Exception {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A link works until it expires or is revoked, and opens only what it names. */
 @Tag("slow")
+@Tag("gateway")
 class GuestLinksTest extends TwoWritersFixture {
     private static HttpResponse<String> fetch(String url, String... headers) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two writers get earlier files back with the commands that they have. */
 @Tag("slow")
+@Tag("history")
 class HistoryTest extends TwoWritersFixture {
     /** Makes v2 to v5, whose {@code plan} has their numbers. v4 also deletes {@code train}. */
     private void takeTurns() throws IOException {

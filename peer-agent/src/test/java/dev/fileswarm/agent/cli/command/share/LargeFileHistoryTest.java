@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** History keeps a replaced file whatever its size, on whatever disk, and still leaves room for downloads. */
 @Tag("slow")
+@Tag("history")
 @Timeout(600)
 class LargeFileHistoryTest extends TwoWritersFixture {
     /** More than is copied to a home on another disk. */

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The only copy of a listed version goes only with {@code rm}, or on request. */
 @Tag("slow")
+@Tag("history")
 class LastCopiesTest extends TwoWritersFixture {
     @Test
     void withdraw_keeps_piped_data_unless_it_is_told_to_delete_it() {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("members")
 class PrivateOffersTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pushes and updates neither leak nor lose files, and say what is true. */
 @Tag("slow")
+@Tag("artifacts")
 class PushRulesTest extends TwoWritersFixture {
 
     @ParameterizedTest

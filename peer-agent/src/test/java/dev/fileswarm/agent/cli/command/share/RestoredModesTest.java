@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every way out of history gives back no more permissions than there were. The tests assume a umask of 022. */
 @Tag("slow")
+@Tag("history")
 class RestoredModesTest extends TwoWritersFixture {
     private static final String[] PATHS = {"key", "run", "frozen", "vault", "vault/in", "vault/in/memo", "void", "plan"
     };

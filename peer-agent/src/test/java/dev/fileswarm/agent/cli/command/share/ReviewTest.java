@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every way of sharing stops at a finding, changes nothing then, and remembers what was allowed. */
 @Tag("slow")
+@Tag("artifacts")
 class ReviewTest extends TwoWritersFixture {
     private static final String KEY = "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n";
 

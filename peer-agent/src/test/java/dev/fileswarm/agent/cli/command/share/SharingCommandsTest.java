@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("offers")
 class SharingCommandsTest {
     private AgentHomes homes;
     private CommandLineRunner anna;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots in a home of 16 MiB. */
 @Tag("slow")
+@Tag("artifacts")
 @Timeout(60)
 class SnapshotSpaceTest {
     private SmallDisk disk;

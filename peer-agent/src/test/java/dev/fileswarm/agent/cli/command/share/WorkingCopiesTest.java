@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("watches")
 class WorkingCopiesTest extends TwoWritersFixture {
     @Test
     void two_writers_take_turns_and_keep_their_edits() throws IOException {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The agent behind one shell, while other terminals use the same home. */
 @Timeout(240)
 @Tag("slow")
+@Tag("chat")
 class ShellAgentTest {
     @TempDir
     Path folder;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** The shell behind a pipe, with the commands that it runs. */
 @Tag("slow")
+@Tag("chat")
 class ShellCommandTest {
     /** Those that start processes or wait for others are left to the tests of the packaged program. */
     private static final List<String> WORDS = List.of(

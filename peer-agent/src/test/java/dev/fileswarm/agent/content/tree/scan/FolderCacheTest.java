@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("artifacts")
 @Needs(Ability.INOTIFY)
 class FolderCacheTest extends ScanFixture {
     private final FolderCache cache = new FolderCache();

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the ids, the cut list and the snapshot that one parallel read yields with sequential results. */
+@Tag("artifacts")
 class OnePassTest extends ScanFixture {
     private int pushes;
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("downloads")
 class HardLinkPlanTest {
     /** Enough for several threads, and for an early sync. */
     private static final int FILES = 2_100;

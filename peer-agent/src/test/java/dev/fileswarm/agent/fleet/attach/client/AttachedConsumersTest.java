@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("servers")
 @Order(1) // among the longest classes, so it starts first
 class AttachedConsumersTest extends SubscriberFixture {
     private final List<TestConsumer> consumers = new ArrayList<>();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Carla's new home takes over the folder that Ben has filled. */
 @Tag("slow")
+@Tag("rollouts")
 @Order(1) // among the longest classes, so it starts first
 class InheritedFolderTest extends SubscriberFixture {
     @Test

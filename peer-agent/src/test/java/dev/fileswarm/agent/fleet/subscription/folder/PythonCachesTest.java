@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Python writes bytecode into the folders that it imports from. */
 @Tag("slow")
+@Tag("rollouts")
 class PythonCachesTest extends SubscriberFixture {
     private static final String CACHE = "lib/__pycache__/tool.cpython-313.pyc";
 

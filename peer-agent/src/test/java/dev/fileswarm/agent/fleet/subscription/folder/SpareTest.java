@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("rollouts")
 @Needs(Ability.INOTIFY)
 class SpareTest extends SubscriberFixture {
     private Path spare;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** ONNX refuses external data that has a second hard link. */
 @Tag("slow")
+@Tag("rollouts")
 @Timeout(60)
 class SubscribedHardLinksTest extends SubscriberFixture {
     private static final String DATA = "onnx/tensors/layer.0";

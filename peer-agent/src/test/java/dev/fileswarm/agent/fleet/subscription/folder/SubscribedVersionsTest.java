@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a subscription keeps on disk. */
 @Tag("slow")
+@Tag("rollouts")
 @Order(1) // among the longest classes, so it starts first
 class SubscribedVersionsTest extends SubscriberFixture {
     @Test

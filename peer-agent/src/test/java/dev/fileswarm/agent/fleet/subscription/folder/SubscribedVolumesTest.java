@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions on file systems that lack something. */
 @Tag("slow")
+@Tag("rollouts")
 @Timeout(60)
 class SubscribedVolumesTest extends SubscriberFixture {
     @ParameterizedTest

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions on disks that are missing or full, and old versions that cannot simply be deleted. */
 @Tag("slow")
+@Tag("rollouts")
 class SubscriberDisksTest extends SubscriberFixture {
     private interface Filling {
         void run() throws IOException;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a subscription does about files that were deleted, edited or protected on its machine. */
 @Tag("slow")
+@Tag("rollouts")
 @Order(1) // among the longest classes, so it starts first
 class SubscriberRepairsTest extends SubscriberFixture {
     @Test

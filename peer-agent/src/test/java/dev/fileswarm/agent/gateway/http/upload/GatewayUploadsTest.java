@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
+@Tag("gateway")
 class GatewayUploadsTest {
     private TreeAgents agents;
     private Agent anna;

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who gets how much of a clean link of 100 Mbit/s, 50 ms and a buffer of one bandwidth-delay product: means of a minute. */
 @Tag("slow")
+@Tag("transfers")
 class FairnessTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long ENDLESS = 4L << 30;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whole transfers in virtual time over 100 Mbit/s and 50 ms, with a queue of one bandwidth-delay product, and what links do. */
 @Tag("slow")
+@Tag("transfers")
 class NamedLinksTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long MIB = 1 << 20;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole swarms in virtual time: the real selection and download code, scripted peers, seeded. */
 @Tag("slow")
+@Tag("transfers")
 class DownloadSwarmTest {
     private static final long MIB = VirtualSwarm.MIB;
 

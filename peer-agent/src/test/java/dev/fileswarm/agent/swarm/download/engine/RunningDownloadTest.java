@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Downloads over real links on loopback into real part files. */
 @Timeout(60)
 @Tag("slow")
+@Tag("transfers")
 class RunningDownloadTest {
     private static final int MIB = 1 << 20;
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The LaunchAgent's file and life cycle. A script stands in for launchctl, and Python's plistlib reads the file. */
 @Needs(Ability.POSIX_PROGRAMS)
+@Tag("packaging")
 class LaunchAgentTest {
     /**
      * Keeps the job's state in files, and runs the program of the real property list. It has launchd's known habits: bootout returns

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The service's life cycle. Tests must not change the machine's units, so scripts stand in for systemd's tools. */
 @Needs(Ability.SYSTEMD)
 @Tag("slow")
+@Tag("packaging")
 class ServiceTest {
     /** Keeps the unit's state in files, and starts the unit's real ExecStart. */
     private static final String SYSTEMCTL = """
