@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.push;
 
 import dev.fileswarm.agent.artifact.TagMoves;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class PushLookups {
     private static final Duration FRESH = Duration.ofSeconds(2);
 
-    private final long startNanos = System.nanoTime();
+    private final Clock clock;
+    private final long startNanos;
     private final Lookup<Optional<SignedVersion>> current;
     private final Lookup<List<Quota>> quotas;
     private final Lookup<List<ArtifactVersion>> rolledBack;
@@ -41,7 +43,10 @@ final class PushLookups {
             TagMoves moves,
             ShrinkGuard tags,
             PushQuotas quotas,
-            FetchHandle.Task<Optional<String>> salt) {
+            FetchHandle.Task<Optional<String>> salt,
+            Clock clock) {
+        this.clock = clock;
+        this.startNanos = clock.nanos();
         this.current = new Lookup<>(_ -> TrackerProblems.explaining(() -> Optional.ofNullable(tags.current(target))));
         this.quotas = new Lookup<>(_ -> quotas.read());
         TagMoves.EarlierMoves earlier = moves.startReading(target);
@@ -85,6 +90,6 @@ final class PushLookups {
     }
 
     private boolean isFresh() {
-        return System.nanoTime() - startNanos < FRESH.toNanos();
+        return clock.nanos() - startNanos < FRESH.toNanos();
     }
 }

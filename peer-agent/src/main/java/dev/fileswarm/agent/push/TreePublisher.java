@@ -4,6 +4,7 @@ import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.Readers;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.RealPaths;
@@ -69,6 +70,7 @@ public final class TreePublisher {
     private final PushQuotas quotas;
     private final SubscribedFolders subscribed;
     private final PushHistory history;
+    private final Clock clock;
 
     public TreePublisher(
             SharedTrees trees,
@@ -78,7 +80,8 @@ public final class TreePublisher {
             ChainWriter chains,
             PushQuotas quotas,
             SubscribedFolders subscribed,
-            PushHistory history) {
+            PushHistory history,
+            Clock clock) {
         this.trees = trees;
         this.artifacts = artifacts;
         this.shrinkGuard = shrinkGuard;
@@ -87,6 +90,7 @@ public final class TreePublisher {
         this.quotas = quotas;
         this.subscribed = subscribed;
         this.history = history;
+        this.clock = clock;
     }
 
     /** Whether a path is a subscribed folder, or lies in one. */
@@ -178,7 +182,8 @@ public final class TreePublisher {
         ScanOptions listing = FolderScans.like(request.options()).withRehash(request.has(Flag.REHASH));
         history.recover(Path.of(request.path()), listener); // a file that is still displaced would count as deleted
         LocalFolder folder = folderOf(request);
-        PushLookups lookups = new PushLookups(target, artifacts.moves(), shrinkGuard, quotas, _ -> saltFor(request));
+        PushLookups lookups =
+                new PushLookups(target, artifacts.moves(), shrinkGuard, quotas, _ -> saltFor(request), clock);
         supervisor.examineTag(lookups::current);
         PeerName signer = lookups.permit().signer();
         Optional<String> salt = lookups.salt();

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.base.model.Fingerprint;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.download.transfer.Transfers;
@@ -40,6 +41,7 @@ public record SyncParts(
         HistoryRecorder recorder,
         DiskRoom room,
         WorkBudget work,
+        Clock clock,
         AgentLog notices) {
     PeerName machine() {
         return recorder.machine();

@@ -154,6 +154,7 @@ final class SyncSession implements AutoCloseable {
             this.fetches = open(new SyncFetches(new SyncFetches.Parts(
                     new Staging(root),
                     timing,
+                    parts.clock(),
                     parts.room(),
                     parts.history(),
                     content -> table.holding(content).findAny().isPresent(),

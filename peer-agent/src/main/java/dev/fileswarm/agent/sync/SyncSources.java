@@ -48,7 +48,8 @@ final class SyncSources implements Sources {
     void refresh() {
         absences.clear();
         formerStates = null;
-        lostSinceNanos.values().removeIf(since -> System.nanoTime() - since > 10 * timing.minuteNanos());
+        long nowNanos = parts.clock().nanos();
+        lostSinceNanos.values().removeIf(since -> nowNanos - since > 10 * timing.minuteNanos());
     }
 
     @Override
@@ -58,10 +59,10 @@ final class SyncSources implements Sources {
 
     @Override
     public boolean isLost(ContentId content) {
+        long nowNanos = parts.clock().nanos();
         return content.sizeBytes() > 0
                 && cache.find(content).isEmpty()
-                && System.nanoTime() - lostSinceNanos.computeIfAbsent(content, _ -> System.nanoTime())
-                        >= timing.minuteNanos();
+                && nowNanos - lostSinceNanos.computeIfAbsent(content, _ -> nowNanos) >= timing.minuteNanos();
     }
 
     @Override

@@ -102,7 +102,6 @@ class LargeWatchTest extends WatchFixture {
             rest.write('!');
         }
         writers.getFirst().waitFor();
-        awaitAfterProbe(WatchStatus.State.CURRENT);
         awaitVersion(2, WatchStatus.State.CURRENT);
         assertThat(download(DOCS).resolve("padding/f0")).hasContent("half!");
     }

@@ -47,6 +47,7 @@ public abstract class WatchFixture {
     @BeforeEach
     void createFolder() throws Exception {
         agents = new TreeAgents(folder);
+        agents.stopClock(); // probes and walks cost no time, so they keep their intervals
         docs = Files.createDirectories(folder.resolve("docs/sub")).getParent();
         write("a.txt", "first");
         write("sub/b.txt", "bee");
@@ -105,11 +106,6 @@ public abstract class WatchFixture {
         return await().until(
                         () -> trees.watches().getFirst(),
                         status -> status.version() == number && status.state() == state);
-    }
-
-    /** Only a probe sees that a file is finished. It pauses for 200 times its duration, which grows with the machine's load. */
-    protected void awaitAfterProbe(State state) {
-        await().atMost(Duration.ofMinutes(5)).until(this::status, status -> status.state() == state);
     }
 
     protected void awaitProblem(String text) {

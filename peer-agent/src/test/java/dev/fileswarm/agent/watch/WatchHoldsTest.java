@@ -181,7 +181,7 @@ class WatchHoldsTest extends WatchFixture {
             mapping.fill((byte) 'y');
         }
 
-        awaitAfterProbe(State.CURRENT);
+        await().until(() -> status().state() == State.CURRENT);
         assertThat(download(DOCS).resolve("a.txt")).hasContent("yyyyy");
     }
 

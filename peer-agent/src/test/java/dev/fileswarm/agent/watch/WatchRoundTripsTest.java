@@ -31,20 +31,16 @@ class WatchRoundTripsTest extends WatchFixture {
             if (isPublished.get() || paths.stream().noneMatch(path::endsWith)) return;
             arrived.countDown();
             try {
-                wereTogether.add(arrived.await(5, TimeUnit.SECONDS));
+                wereTogether.add(arrived.await(30, TimeUnit.SECONDS));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
 
-        long startNanos = System.nanoTime();
         write("a.txt", "third");
 
         awaitVersion(3, State.CURRENT);
         assertThat(isPublished).isTrue();
-        assertThat(wereTogether).hasSizeGreaterThanOrEqualTo(5).containsOnly(true);
-        // A slower push asks again, so that it does not judge by old answers.
-        if (System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(2))
-            assertThat(wereTogether).hasSize(5);
+        assertThat(wereTogether).hasSize(5).containsOnly(true);
     }
 }

@@ -136,7 +136,7 @@ class WatchTest extends WatchFixture {
         assertThat(got.resolve("new.iso")).doesNotExist();
 
         writers.forEach(Process::destroy);
-        awaitAfterProbe(State.CURRENT);
+        await().until(() -> status().state() == State.CURRENT);
         assertThat(download(DOCS).resolve("new.iso")).hasContent("half");
         assertThat(download(DOCS).resolve("a.txt")).hasContent("half");
     }
@@ -152,7 +152,6 @@ class WatchTest extends WatchFixture {
 
         assertThat(events.toString()).contains("lacks the changes to a.txt");
         writers.forEach(Process::destroy);
-        awaitAfterProbe(State.HELD);
         awaitProblem("restricted here: a.txt");
     }
 

@@ -120,7 +120,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final ListingSender listings;
     private final Advertising advertising;
 
-    private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
+    private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told, Clock clock)
             throws AgentException, IOException {
         this.settings = settings;
         this.tracker = tracker;
@@ -177,7 +177,7 @@ public final class Agent implements AgentService, AutoCloseable {
             this.presence = opened.add(Presence.start(tracker, self, System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
-            WorkBudget work = new WorkBudget(System::nanoTime);
+            WorkBudget work = new WorkBudget(clock::nanos);
             Shares shares = opened.add(new Shares(sharedFiles, offers, standing, work, told));
 
             Path store = settings.file(HomeFile.STORE);
@@ -213,6 +213,7 @@ public final class Agent implements AgentService, AutoCloseable {
                             connectivity(),
                             presence.announcer()),
                     told,
+                    clock,
                     opened);
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
@@ -235,12 +236,14 @@ public final class Agent implements AgentService, AutoCloseable {
     /**
      * Starts an agent; it goes online by itself, now or when the tracker can be reached.
      *
+     * @param clock measures the cost of periodic work and the age of answers, and ends guest links. Timers and time-outs do not follow it.
      * @throws AgentException if it cannot start, saying why
      */
-    public static Agent start(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
+    public static Agent start(
+            AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told, Clock clock)
             throws AgentException, IOException {
         try {
-            return new Agent(settings, tracker, sessions, told);
+            return new Agent(settings, tracker, sessions, told, clock);
         } catch (StoreException e) {
             if (e.kind() == StoreException.Kind.LOCKED) throw inUse(settings);
             throw e;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.bucket.archive.Buckets;
 import dev.fileswarm.agent.connectivity.Connectivity;
 import dev.fileswarm.agent.content.tree.displaced.Journals;
@@ -92,7 +93,7 @@ record DownloadServices(
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
-            AgentSettings settings, HeldContent storage, Network network, AgentLog log, OpenParts opened)
+            AgentSettings settings, HeldContent storage, Network network, AgentLog log, Clock clock, OpenParts opened)
             throws AgentException, IOException {
         UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.files()));
         DownLine line = new DownLine(network.traffic());
@@ -106,7 +107,7 @@ record DownloadServices(
                 new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
 
         IndexCache indexCache = opened.add(new IndexCache(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
-        GuestLinkStore links = new GuestLinkStore(settings.file(HomeFile.STORE), InstantSource.system());
+        GuestLinkStore links = new GuestLinkStore(settings.file(HomeFile.STORE), clock::now);
         HistoryRecorder recorder = new HistoryRecorder(
                 new HistoryStore(
                         settings.file(HomeFile.STORE),
@@ -134,7 +135,8 @@ record DownloadServices(
                 new ChainWriter(artifacts, indexes.chains()),
                 new PushQuotas(network.tracker(), network.announcer(), storage.trees()),
                 VersionMetadata::describe,
-                recorder);
+                recorder,
+                clock);
         TreeRemover remover = new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads);
         PushRecovery recovery =
                 new PushRecovery(storage.trees(), network.tracker().artifacts(), recorder);
@@ -178,6 +180,7 @@ record DownloadServices(
                 recorder,
                 settings.room(),
                 storage.work(),
+                clock,
                 log);
         KeptFolders watches = new KeptFolders(
                 opened.add(new Watches(

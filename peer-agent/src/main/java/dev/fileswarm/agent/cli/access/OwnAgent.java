@@ -7,6 +7,7 @@ import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.page.WebPage;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.bucket.archive.BucketSettings;
 import dev.fileswarm.agent.cli.home.BoundedLog;
 import dev.fileswarm.agent.cli.home.Config;
@@ -79,7 +80,8 @@ public final class OwnAgent {
                 new AgentLog(line -> {
                     lines.accept(line);
                     logs.forEach(BoundedLog::bound);
-                }));
+                }),
+                Clock.system());
     }
 
     /** The settings that an agent would start with. Fails if any of them is invalid. */

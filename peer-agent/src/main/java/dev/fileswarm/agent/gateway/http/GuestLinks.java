@@ -92,7 +92,7 @@ public final class GuestLinks {
                         Stream.of(baseUrl, SignedGuestLinks.PREFIX, id),
                         subject.root().stream().map(Exchange::encode))
                 .collect(Collectors.joining("/", "", subject.isFolder() ? "/" : ""));
-        Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
+        Instant expiry = store.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
         GuestLinkRecord link = new GuestLinkRecord(
                 id,
                 tokenHash,
@@ -162,7 +162,7 @@ public final class GuestLinks {
     /** Checks a path that starts with {@code links}, and returns the path that it opens. */
     AdmittedPath admit(List<String> path) throws Refusal {
         GuestLinkRecord link = path.size() < 2 ? null : store.find(path.get(1)).orElse(null);
-        if (link == null) return signer.verify(path, Instant.now());
+        if (link == null) return signer.verify(path, store.now());
         List<String> target = path.subList(2, path.size());
         if (Collections.indexOfSubList(target, link.root()) != 0) throw invalid();
         if (link.hasEnded()) throw noLongerShared();

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -53,6 +54,11 @@ public final class GuestLinkStore {
     /** Also finds one that has expired. */
     public Optional<GuestLinkRecord> find(String id) {
         return Optional.ofNullable(links.get(keyOf(id)));
+    }
+
+    /** The time by which links expire. */
+    public Instant now() {
+        return time.instant();
     }
 
     public boolean isLive(GuestLinkRecord link) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.remote;
 
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.LeftFile;
@@ -68,6 +69,7 @@ public final class SyncFetches implements AutoCloseable {
     public record Parts(
             Staging staging,
             SyncTiming timing,
+            Clock clock,
             DiskRoom room,
             HistoryStore history,
             Predicate<ContentId> isInFolder,
@@ -277,9 +279,9 @@ public final class SyncFetches implements AutoCloseable {
         if (want == null || !want.isRunning) return;
         Sources.Supply former = want.supply;
         boolean wasLost = former == Sources.Supply.NO_SOURCE || former == Sources.Supply.GONE;
-        if (!wasLost) want.lostNanos = System.nanoTime();
-        boolean isGone =
-                outcome == Sources.Supply.NO_SOURCE && System.nanoTime() - want.lostNanos >= parts.timing.minuteNanos();
+        long nowNanos = parts.clock.nanos();
+        if (!wasLost) want.lostNanos = nowNanos;
+        boolean isGone = outcome == Sources.Supply.NO_SOURCE && nowNanos - want.lostNanos >= parts.timing.minuteNanos();
         want.supply = isGone ? Sources.Supply.GONE : outcome;
         want.isRunning = false;
         if (want.supply != former) parts.onChange.accept(content);

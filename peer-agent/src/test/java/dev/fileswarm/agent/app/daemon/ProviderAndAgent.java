@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.bucket.archive.BucketSettings;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.folder.served.CacheBudget;
@@ -106,7 +107,8 @@ public abstract class ProviderAndAgent {
                 "test");
         TrackerClient client = new TrackerClient(
                 List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});
-        Agent opened = Agent.start(settings, client, new KeptCredential(name), new AgentLog(line -> {}));
+        Agent opened =
+                Agent.start(settings, client, new KeptCredential(name), new AgentLog(line -> {}), Clock.system());
         opened.awaitOnline(Duration.ofSeconds(20));
         return opened;
     }

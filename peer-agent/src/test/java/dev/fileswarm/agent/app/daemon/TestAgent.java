@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.bucket.archive.BucketSettings;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.folder.served.CacheBudget;
@@ -53,7 +54,8 @@ public final class TestAgent implements AutoCloseable {
     public final Agent agent;
     private final TrackerClient tracker;
 
-    private TestAgent(Path home, String name, String trackerUrl, long pushCacheBytes, DiskRoom room) throws Exception {
+    private TestAgent(Path home, String name, String trackerUrl, long pushCacheBytes, DiskRoom room, Clock clock)
+            throws Exception {
         Files.createDirectories(home);
         this.tracker = new TrackerClient(List.of(TrackerAddress.parse(trackerUrl)), QUICK, RetryListener.NONE);
         AgentSettings settings = new AgentSettings(
@@ -77,17 +79,18 @@ public final class TestAgent implements AutoCloseable {
                         BucketSettings.MIN_CACHE_BYTES),
                 STREAM_CACHE_BYTES,
                 "test");
-        this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> onLine.accept(line.text())));
+        this.agent =
+                Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> onLine.accept(line.text())), clock);
         agent.awaitOnline(LONGEST);
     }
 
     public static TestAgent start(Path home, String name, String trackerUrl) throws Exception {
-        return start(home, name, trackerUrl, CacheBudget.DEFAULT_BYTES, DiskRoom.withoutReserve());
+        return start(home, name, trackerUrl, CacheBudget.DEFAULT_BYTES, DiskRoom.withoutReserve(), Clock.system());
     }
 
-    static TestAgent start(Path home, String name, String trackerUrl, long pushCacheBytes, DiskRoom room)
+    static TestAgent start(Path home, String name, String trackerUrl, long pushCacheBytes, DiskRoom room, Clock clock)
             throws Exception {
-        return new TestAgent(home, name, trackerUrl, pushCacheBytes, room);
+        return new TestAgent(home, name, trackerUrl, pushCacheBytes, room, clock);
     }
 
     public PeopleService people() {

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.app.daemon;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.folder.served.CacheBudget;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -20,6 +22,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ public final class TreeAgents implements AutoCloseable {
     private final Map<String, TestAgent> running = new HashMap<>();
     private long pushCacheBytes = CacheBudget.DEFAULT_BYTES;
     private int reservedPercent;
+    private Clock clock = Clock.system();
 
     public TreeAgents(Path folder) throws IOException {
         this.folder = folder;
@@ -44,7 +48,8 @@ public final class TreeAgents implements AutoCloseable {
         if (!running.containsKey(name))
             running.put(
                     name,
-                    TestAgent.start(home(name), name, tracker.url(), pushCacheBytes, new DiskRoom(0, reservedPercent)));
+                    TestAgent.start(
+                            home(name), name, tracker.url(), pushCacheBytes, new DiskRoom(0, reservedPercent), clock));
         return running.get(name).agent;
     }
 
@@ -56,6 +61,13 @@ public final class TreeAgents implements AutoCloseable {
     /** Sets {@code reserved-space} for the agents that start from now on. */
     public void reserveSpace(int percent) {
         reservedPercent = percent;
+    }
+
+    /** Gives the agents that start from now on a clock that only the test advances. */
+    public HandSetClock stopClock() {
+        HandSetClock stopped = new HandSetClock(Instant.now());
+        clock = stopped;
+        return stopped;
     }
 
     public TestAgent running(String name) {

@@ -5,7 +5,16 @@ import java.time.Instant;
 
 /** Stands still until a test advances it. One thread advances, any may read. */
 public final class HandSetClock implements Clock {
+    private final Instant start;
     private volatile long nanos;
+
+    public HandSetClock() {
+        this(Instant.EPOCH);
+    }
+
+    public HandSetClock(Instant start) {
+        this.start = start;
+    }
 
     public void advance(Duration time) {
         nanos += time.toNanos();
@@ -18,6 +27,6 @@ public final class HandSetClock implements Clock {
 
     @Override
     public Instant now() {
-        return Instant.EPOCH.plusNanos(nanos);
+        return start.plusNanos(nanos);
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.base.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,19 @@ class WorkBudgetTest {
         assertThat(secondsAfterWalk(large, 400)).isEqualTo(1_000);
         huge.release();
         assertThat(secondsAfterWalk(large, 400)).isEqualTo(500);
+    }
+
+    @Test
+    void a_probe_that_stays_slow_pauses_for_200_times_its_duration() {
+        WorkBudget.Job probes = budget.newJob();
+        List<Duration> pauses = new ArrayList<>();
+        for (int run = 0; run < 2; run++) {
+            probes.begin();
+            now += 150 * MILLI;
+            pauses.add(Duration.ofNanos(probes.end(WorkBudget.Kind.WAITING, TICK.toNanos())));
+        }
+
+        assertThat(pauses).containsExactly(TICK, Duration.ofSeconds(30));
     }
 
     @Test
