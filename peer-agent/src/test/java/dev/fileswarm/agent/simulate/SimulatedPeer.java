@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.simulate;
 
 import dev.fileswarm.agent.peer.session.HelloCheck;
+import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transfer.PoolSettings;
 import dev.fileswarm.agent.peer.transfer.SimulatedEnd;
 import dev.fileswarm.agent.peer.transfer.SimulatedLeading;
@@ -40,7 +41,7 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
         STALLS
     }
 
-    private static final PoolSettings POOL = PoolSettings.standard("fileswarm 0.1.0");
+    private static final PoolSettings POOL = PoolSettings.standard("fileswarm 0.1.0", Compression.AUTO);
     private static final long GATHER_NANOS = 3 * Agenda.SECOND;
     private static final String CREDENTIAL = "c".repeat(220);
     private static final ByteBuffer GOOD = ByteBuffer.allocate(Blocks.MAX_DATA_BYTES);

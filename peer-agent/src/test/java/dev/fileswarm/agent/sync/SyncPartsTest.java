@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.subscription.PathSelection;
 import java.nio.file.Files;
@@ -17,7 +19,17 @@ import org.junit.jupiter.api.Test;
 @Tag("sync")
 class SyncPartsTest extends SyncFixture {
     private WatchStatus select(String machine, List<String> include, List<String> exclude) throws Exception {
-        return trees(machine).sync(joining(machine, false).selecting(new PathSelection(include, exclude)), NOBODY);
+        SyncRequest request = new SyncRequest(
+                folderOf(machine).toString(),
+                PushTarget.parse(DOCS),
+                List.of(),
+                List.of(),
+                /* keepsBoth= */ false,
+                List.of(),
+                new PathSelection(include, exclude),
+                null,
+                /* sharesHistory= */ false);
+        return trees(machine).sync(request, NOBODY);
     }
 
     private void awaitFiles(String machine, String... paths) {

@@ -44,10 +44,6 @@ public final class LocalApi implements AutoCloseable {
         return new LocalApi(service, addressFile, List.of(extensions));
     }
 
-    public int port() {
-        return address.port();
-    }
-
     @Override
     public void close() {
         try {

@@ -79,11 +79,6 @@ public record Strategy(
         return Optional.ofNullable(canary).filter(text -> text.startsWith("@")).map(text -> text.substring(1));
     }
 
-    /** Whether it asks for more than a batch size. */
-    public boolean hasGate() {
-        return canary != null || together || pause || soakSeconds > 0;
-    }
-
     /** This strategy, with the batch size of another move if it has none of its own. */
     public Strategy keepingBatchOf(Map<String, String> attributes) {
         String kept = attributes.getOrDefault(BATCH, attributes.getOrDefault(RENEWED_BATCH, ""));

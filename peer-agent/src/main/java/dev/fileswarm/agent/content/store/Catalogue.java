@@ -102,12 +102,7 @@ public final class Catalogue implements AutoCloseable {
         return call(open -> open.manifest(content));
     }
 
-    /** Keeps an entry in place of the former one of its folder and name. */
-    public void download(DownloadEntry entry) {
-        download(entry, Map.of(), List.of(), /* toDisk= */ true);
-    }
-
-    /** As {@link #download(DownloadEntry)} and {@link #change(Map, Collection)} together, all of it or nothing. */
+    /** Keeps an entry in place of the former one of its folder and name, and does {@link #change(Map, Collection)}: all of it or nothing. */
     public void download(DownloadEntry entry, Map<String, String> kept, Collection<String> dropped, boolean toDisk) {
         change(toDisk, open -> {
             kept.forEach(open::value);

@@ -68,21 +68,12 @@ public final class PartFile implements AutoCloseable {
         this.flusher = new PartFlusher(names.target().getFileName().toString(), this::flush);
     }
 
-    /** Opens the unfinished file of this content and name in the folder, or starts one. */
-    public static PartFile open(Path folder, String fileName, ContentId content) throws StoreException {
-        return open(folder, fileName, content, HashProgress.NONE);
-    }
-
     /**
+     * Opens the unfinished file of this content and name in the folder, or starts one under a further umask.
+     *
      * @param checking hears how far the check of what an earlier run left has come; after a reboot it takes a while. It is told of 0 bytes
      *     before any is read. While it does not return the check pauses, and what it throws ends the check and leaves all as it was
      */
-    public static PartFile open(Path folder, String fileName, ContentId content, HashProgress checking)
-            throws StoreException {
-        return open(folder, fileName, content, checking, Umask.NONE);
-    }
-
-    /** As {@link #open(Path, String, ContentId, HashProgress)}, and creates the file under a further umask. */
     public static PartFile open(Path folder, String fileName, ContentId content, HashProgress checking, Umask umask)
             throws StoreException {
         return open(folder, fileName, ScopedContent.ofPublic(content), checking, umask);
@@ -95,7 +86,7 @@ public final class PartFile implements AutoCloseable {
         return open(names, content.id(), checking, () -> PartOpening.open(names, fileName, content.id(), umask));
     }
 
-    /** As {@link #open(Path, String, ContentId, HashProgress)}, for bytes that are not kept in one file. */
+    /** As {@link #open(Path, String, ContentId, HashProgress, Umask)}, for bytes that are not kept in one file. */
     public static PartFile open(
             Path folder, String fileName, ScopedContent content, HashProgress checking, PartData.Opener opener)
             throws StoreException {

@@ -34,13 +34,6 @@ public record LocalFolder(SharedTrees trees, Path path, ArtifactId artifact) {
                         copy.parts().stream().allMatch(part -> part.tree().equals(tree)));
     }
 
-    /** Whether the last update or push has led to this tree, although some paths may lack it. */
-    public boolean endsWith(TreeId tree) throws IOException {
-        return trees.workingCopies().listAt(path).stream()
-                .anyMatch(copy -> copy.artifact().equals(artifact)
-                        && copy.parts().getLast().tree().equals(tree));
-    }
-
     /** The holdings that the next push by hand replaces. */
     public long countHoldings() {
         return pushedInPlace().mapToLong(tree -> tree.providers().size()).sum();

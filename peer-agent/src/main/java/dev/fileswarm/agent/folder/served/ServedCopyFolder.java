@@ -70,11 +70,6 @@ public record ServedCopyFolder(Path path) {
         DurableFiles.write(pendingFile(), StoredJson.text(copy));
     }
 
-    /** Makes the folder of a refused push a leftover again, which the next start deletes. */
-    public void deletePending() throws IOException {
-        Files.deleteIfExists(pendingFile());
-    }
-
     /** Takes the copy out of service until {@code PushRecovery} has seen it. */
     void revertToPending() throws IOException {
         DurableFiles.renameUnsynced(recordFile(), pendingFile());

@@ -181,14 +181,10 @@ public final class Session {
     /**
      * Asks for blocks of a followed content.
      *
+     * @param base against which the other side may answer
      * @param route where they are to come
      * @return what to send, with its number; nothing if the content is not followed any more
      */
-    public Optional<Request> requestBlocks(ContentId content, BlockRun run, Route route) {
-        return requestBlocks(content, run, Optional.empty(), route);
-    }
-
-    /** The same, with a base against which the other side may answer. */
     public Optional<Request> requestBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, Route route) {
         return mayAsk(content) ? Optional.of(ownRequests.askBlocks(content, run, base, route)) : Optional.empty();
     }

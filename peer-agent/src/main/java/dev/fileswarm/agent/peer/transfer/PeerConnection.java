@@ -152,8 +152,8 @@ final class PeerConnection implements Leading.Led {
         return link.remoteKey();
     }
 
-    @Override
-    public PeerAddress address() {
+    /** The address at the other end of the link, for people and logs. */
+    PeerAddress address() {
         return link.remoteAddress();
     }
 
@@ -370,8 +370,8 @@ final class PeerConnection implements Leading.Led {
         }
     }
 
-    @Override
-    public void close(CloseReason reason, String why) {
+    /** Says goodbye, with the reason for the other side's log, and closes the link. */
+    void close(CloseReason reason, String why) {
         run(() -> session.close(reason, why));
     }
 

@@ -36,10 +36,6 @@ public record PoolSettings(
         SessionTimes times,
         Compression compression) {
 
-    public static PoolSettings standard(String software) {
-        return standard(software, Compression.AUTO);
-    }
-
     public static PoolSettings standard(String software, Compression compression) {
         return new PoolSettings(
                 software,

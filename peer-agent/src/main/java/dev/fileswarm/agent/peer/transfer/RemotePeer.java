@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -22,19 +20,11 @@ public interface RemotePeer {
 
     PeerKey key();
 
-    /** The address at the other end of the link, for people and logs. */
-    PeerAddress address();
-
     /**
      * Asks what the peer holds of this content, and to be told when that changes. A follower follows one content, which may have several.
      * A grant covers all requests for its content, so followers of another scope are told that they are {@linkplain Follower#gone gone}.
      */
     void follow(ContentId content, Follower follower, TransportChoice choice);
-
-    /** As above, over whatever transport is faster. */
-    default void follow(ContentId content, Follower follower) {
-        follow(content, follower, TransportChoice.AUTO);
-    }
 
     /** What came for a follower, over which transport. */
     Carried carried(Follower follower);
@@ -69,7 +59,4 @@ public interface RemotePeer {
 
     /** Withdraws a request; blocks that are already under way may still arrive. */
     void cancel(int request);
-
-    /** Says goodbye, with the reason for the other side's log, and closes the link. */
-    void close(CloseReason reason, String why);
 }

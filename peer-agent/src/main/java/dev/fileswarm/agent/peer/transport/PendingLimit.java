@@ -25,8 +25,4 @@ public final class PendingLimit {
     public synchronized boolean end(AutoCloseable one) {
         return pending.remove(one);
     }
-
-    public synchronized int size() {
-        return pending.size();
-    }
 }

@@ -101,8 +101,6 @@ public interface FileAccess {
 
     Owner ownerOf(Path path, LinkOption... options) throws IOException;
 
-    String groupNameOf(Path path) throws IOException;
-
     /** Gives a path the group of another, if allowed, and returns whether it has that group now. Follows no link at the end of a path. */
     boolean copyGroup(Path from, Path to) throws IOException;
 

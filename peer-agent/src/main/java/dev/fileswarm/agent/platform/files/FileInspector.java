@@ -38,9 +38,6 @@ public interface FileInspector {
      */
     long birthTime(Path path) throws IOException;
 
-    /** Whether another program receives what is written to the path. */
-    boolean isPipeOrSocket(Path path) throws IOException;
-
     /** Equal for the names of one file, and different for a file that has replaced it. Follows no link at the end of the path. */
     Object keyOf(Path path) throws IOException;
 }

@@ -10,7 +10,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +101,6 @@ class PosixFileAccess implements FileAccess {
     public Owner ownerOf(Path path, LinkOption... options) throws IOException {
         Map<String, Object> ids = Files.readAttributes(path, "unix:uid,gid", options);
         return new Owner((int) Objects.requireNonNull(ids.get("uid")), (int) Objects.requireNonNull(ids.get("gid")));
-    }
-
-    @Override
-    public String groupNameOf(Path path) throws IOException {
-        return Files.readAttributes(path, PosixFileAttributes.class).group().getName();
     }
 
     @Override

@@ -12,10 +12,6 @@ import java.util.concurrent.TimeUnit;
 class PosixFileInspector implements FileInspector {
     static final FileInspector INSTANCE = new PosixFileInspector();
 
-    private static final int S_IFMT = 0xf000;
-    private static final int S_IFIFO = 0x1000;
-    private static final int S_IFSOCK = 0xc000;
-
     @Override
     public int linkCount(Path file) throws IOException {
         return (int) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS);
@@ -37,12 +33,6 @@ class PosixFileInspector implements FileInspector {
     /** The file systems of macOS keep birth times. */
     boolean keepsBirthTime(Path path) {
         return true;
-    }
-
-    @Override
-    public boolean isPipeOrSocket(Path path) throws IOException {
-        int type = (int) Files.getAttribute(path, "unix:mode") & S_IFMT;
-        return type == S_IFIFO || type == S_IFSOCK;
     }
 
     @Override

@@ -249,11 +249,6 @@ final class WindowsFileAccess implements FileAccess {
     }
 
     @Override
-    public String groupNameOf(Path path) throws IOException {
-        throw new FileSystemException(path.toString(), null, "Windows has no file groups");
-    }
-
-    @Override
     public OptionalInt umask() {
         return OptionalInt.empty();
     }

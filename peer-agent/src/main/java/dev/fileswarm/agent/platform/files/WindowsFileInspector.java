@@ -12,7 +12,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Asks Windows for the file id and the change time, which the JDK does not show. A file's mode is made up from its attributes. */
@@ -106,12 +105,6 @@ final class WindowsFileInspector implements FileInspector {
         return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                 .creationTime()
                 .to(TimeUnit.NANOSECONDS);
-    }
-
-    /** Named pipes lie outside the disks. */
-    @Override
-    public boolean isPipeOrSocket(Path path) {
-        return path.toString().toLowerCase(Locale.ROOT).startsWith("\\\\.\\pipe\\");
     }
 
     @Override

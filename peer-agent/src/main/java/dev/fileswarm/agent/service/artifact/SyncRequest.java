@@ -59,10 +59,6 @@ public record SyncRequest(
                 sharesHistory);
     }
 
-    public SyncRequest selecting(@Nullable PathSelection paths) {
-        return new SyncRequest(path, target, writers, readers, keepsBoth, allowed, paths, usesGitignore, sharesHistory);
-    }
-
     public SyncRequest usingGitignore(@Nullable Boolean uses) {
         return new SyncRequest(path, target, writers, readers, keepsBoth, allowed, selection, uses, sharesHistory);
     }

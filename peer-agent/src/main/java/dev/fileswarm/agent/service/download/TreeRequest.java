@@ -160,10 +160,6 @@ public record TreeRequest(
         return next.withHints(next.patch, next.base, choice).at(path);
     }
 
-    public TreeRequest withoutPatch() {
-        return withHints(null, base, choice);
-    }
-
     /** The same files, without what only a working copy records. */
     public TreeRequest withoutHistory() {
         return withHints(patch, null, null);

@@ -40,8 +40,4 @@ public record GuestLinkRequest(
     public static GuestLinkRequest ofArtifact(String reference, long lifetimeSeconds) {
         return new GuestLinkRequest(reference, null, null, lifetimeSeconds, /* follow= */ false, null);
     }
-
-    public static GuestLinkRequest ofFile(String content, @Nullable String name, long lifetimeSeconds) {
-        return new GuestLinkRequest(null, content, name, lifetimeSeconds, /* follow= */ false, null);
-    }
 }

@@ -37,16 +37,8 @@ public sealed interface Subscription {
             folder = normalized(folder);
         }
 
-        public Live asAttachable() {
-            return new Live(reference, folder, storage, workload, /* attachable= */ true, paths);
-        }
-
         public Live running(WorkloadOptions commands) {
             return new Live(reference, folder, storage, commands, attachable, paths);
-        }
-
-        public Live selecting(PathSelection selected) {
-            return new Live(reference, folder, storage, workload, attachable, selected);
         }
     }
 

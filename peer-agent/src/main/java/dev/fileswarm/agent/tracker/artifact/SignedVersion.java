@@ -3,7 +3,6 @@ package dev.fileswarm.agent.tracker.artifact;
 import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
-import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -89,9 +88,5 @@ public record SignedVersion(
     public SignedVersion withoutCopyCount() {
         return new SignedVersion(
                 owner, ownerKey, name, number, tree, body, size, files, time, message, attributes, signature, 0);
-    }
-
-    public ArtifactId artifact() {
-        return new ArtifactId(owner, name);
     }
 }

@@ -162,20 +162,6 @@ public final class TrackerHttp implements AutoCloseable {
         return earlier != null && !Answers.isForeign(earlier) && Answers.isForeign(later) ? earlier : later;
     }
 
-    /** Sends an anonymous GET to each address once, and returns the answers. If none is available, it retries as {@link #send} does. */
-    public List<Answer> getFromEach(Query query, ExpectedBody expected) throws TrackerException {
-        List<Answer> answers = new ArrayList<>();
-        for (TrackerAddress address : addresses) {
-            try {
-                Answer answer = once(address, "GET", new Delivery(query), null, null, expected);
-                if (!Answers.isOutage(answer)) answers.add(answer);
-            } catch (IOException e) {
-                // This tracker is down or untrusted. If all are, send reports why.
-            }
-        }
-        return answers.isEmpty() ? List.of(send("GET", new Delivery(query), null, null, expected)) : answers;
-    }
-
     @Override
     public void close() {
         closed = true;

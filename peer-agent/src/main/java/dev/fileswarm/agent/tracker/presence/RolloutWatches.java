@@ -101,12 +101,6 @@ public final class RolloutWatches {
         entries.values().forEach(entry -> entry.isStreaming = false);
     }
 
-    /** Gives up events for the current watches. */
-    synchronized void clear() {
-        streamEnded();
-        entries.clear();
-    }
-
     /** One thread's watch of an artifact. */
     public final class Handle implements AutoCloseable {
         private final Entry entry;

@@ -240,7 +240,7 @@ class ServiceRoutesTest {
     void a_request_of_another_release_is_served_whole_or_refused(String route, String body, int status)
             throws IOException {
         answer("AgentService.stop", null);
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), api.port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
             String request = "POST /api/" + route + " HTTP/1.0\r\nHost: localhost\r\nAuthorization: Bearer "
                     + address.token() + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
             socket.getOutputStream().write(request.getBytes(UTF_8));

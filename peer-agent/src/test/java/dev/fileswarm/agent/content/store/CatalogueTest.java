@@ -174,10 +174,10 @@ class CatalogueTest {
         DownloadEntry paused = new DownloadEntry(other.id(), Path.of("/in"), "b", DownloadEntry.State.PAUSED);
         DownloadEntry finished = new DownloadEntry(content.id(), Path.of("/in"), "a", DownloadEntry.State.FINISHED);
         try (Catalogue catalogue = Catalogue.open(folder)) {
-            catalogue.download(running);
-            catalogue.download(paused);
+            catalogue.download(running, Map.of(), List.of(), /* toDisk= */ true);
+            catalogue.download(paused, Map.of(), List.of(), /* toDisk= */ true);
             assertThat(catalogue.downloads()).containsExactly(running, paused);
-            catalogue.download(finished);
+            catalogue.download(finished, Map.of(), List.of(), /* toDisk= */ true);
         }
         try (Catalogue catalogue = Catalogue.open(folder)) {
             assertThat(catalogue.downloads()).containsExactly(finished, paused);

@@ -32,7 +32,7 @@ class DiskTroubleTest {
             throws Exception {
         try (SmallDisk _ = SmallDisk.mount(folder, 1_600)) {
             Path other = folder.resolve("other");
-            try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+            try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
                 part.manifest(content.manifest());
                 accept(part, 0);
                 accept(part, 1);
@@ -44,7 +44,7 @@ class DiskTroubleTest {
             }
             assertThat(folder.resolve("a.bin")).doesNotExist();
             Files.delete(other);
-            try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+            try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
                 assertThat(part.held().indexes()).contains(0, 1);
                 acceptAll(part, 0);
                 part.finish(false);
@@ -59,7 +59,7 @@ class DiskTroubleTest {
             Path other = folder.resolve("other");
             SmallDisk.fill(other);
             assertThatThrownBy(
-                            () -> PartFile.open(folder, "a.bin", content.id()).close())
+                            () -> TestParts.open(folder, "a.bin", content.id()).close())
                     .satisfies(StoreKind.is(StoreException.Kind.DISK_FULL));
             try (var files = Files.list(folder)) {
                 assertThat(files).containsExactly(other);
@@ -70,18 +70,18 @@ class DiskTroubleTest {
     @Test
     void a_read_only_disk_is_told_of_and_what_came_before_is_still_there() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(folder, 4_000)) {
-            try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+            try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
                 part.manifest(content.manifest());
                 accept(part, 3);
             }
             disk.makeReadOnly();
-            assertThatThrownBy(() -> PartFile.open(folder, "a.bin", content.id()))
+            assertThatThrownBy(() -> TestParts.open(folder, "a.bin", content.id()))
                     .satisfies(StoreKind.is(StoreException.Kind.READ_ONLY))
                     .hasMessageContaining("read-only");
             assertThatThrownBy(() -> Catalogue.open(folder.resolve("home")))
                     .satisfies(StoreKind.is(StoreException.Kind.READ_ONLY));
             disk.makeWritable();
-            try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+            try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
                 assertThat(part.held().indexes()).containsExactly(3);
             }
         }

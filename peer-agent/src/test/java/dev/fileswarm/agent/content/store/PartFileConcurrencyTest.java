@@ -36,7 +36,7 @@ class PartFileConcurrencyTest {
     void threads_that_bring_overlapping_runs_some_of_them_bad_make_the_right_file(long seed) throws Exception {
         TestContent content = new TestContent(ChunkLayout.ofChunkCount(3_000_017, 1 + new Random(seed).nextInt(12)));
         AtomicInteger verified = new AtomicInteger();
-        try (PartFile part = PartFile.open(folder, "busy", content.id())) {
+        try (PartFile part = TestParts.open(folder, "busy", content.id())) {
             part.manifest(content.manifest());
             together(thread -> {
                 Random random = new Random(seed * 100 + thread);
@@ -103,7 +103,7 @@ class PartFileConcurrencyTest {
                 Thread.onSpinWait();
             }
         });
-        try (PartFile part = PartFile.open(folder, "interrupted", content.id())) {
+        try (PartFile part = TestParts.open(folder, "interrupted", content.id())) {
             part.manifest(content.manifest());
             together(thread -> {
                 synchronized (threads) {
@@ -133,7 +133,7 @@ class PartFileConcurrencyTest {
     void an_interrupt_is_left_for_the_caller() throws Exception {
         TestContent content = TestContent.standard(100);
         BlockRun whole = content.wholeOf(new ChunkIndex(0));
-        try (PartFile part = PartFile.open(folder, "later", content.id())) {
+        try (PartFile part = TestParts.open(folder, "later", content.id())) {
             Thread.currentThread().interrupt();
             assertThat(part.accept(whole, content.slice(whole))).isEqualTo(Accepted.VERIFIED);
             assertThat(Thread.interrupted()).isTrue();

@@ -51,7 +51,7 @@ class PartFileCrashTest {
                 writer.kill().forEach(line -> note(line, verified));
             }
             if (Files.exists(finished)) break; // it was done before it was killed
-            try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+            try (PartFile part = TestParts.open(folder, NAME, content.id())) {
                 assertThat(part.held().indexes().boxed().toList()).containsAll(verified);
                 part.held().indexes().forEach(chunk -> requireRight(part, content, new ChunkIndex(chunk)));
                 part.held().indexes().forEach(verified::add);
@@ -85,23 +85,23 @@ class PartFileCrashTest {
     void a_file_that_another_process_fetches_into_is_locked_until_that_ends() throws Exception {
         try (ChildProcess holder = ChildProcess.start(Holder.class, List.of(), folder)) {
             holder.await("open");
-            assertThatThrownBy(() -> PartFile.open(folder, NAME, LOCKED))
+            assertThatThrownBy(() -> TestParts.open(folder, NAME, LOCKED))
                     .satisfies(StoreKind.is(StoreException.Kind.LOCKED))
                     .hasMessageContaining("another process");
             holder.kill();
         }
-        PartFile.open(folder, NAME, LOCKED).close();
+        TestParts.open(folder, NAME, LOCKED).close();
     }
 
     @Test
     void a_file_that_this_process_fetches_into_is_locked_too() throws Exception {
-        try (PartFile part = PartFile.open(folder, NAME, LOCKED)) {
-            assertThatThrownBy(() -> PartFile.open(folder, NAME, LOCKED))
+        try (PartFile part = TestParts.open(folder, NAME, LOCKED)) {
+            assertThatThrownBy(() -> TestParts.open(folder, NAME, LOCKED))
                     .satisfies(StoreKind.is(StoreException.Kind.LOCKED))
                     .hasMessageContaining("this process");
             assertThat(part.held().isEmpty()).isTrue();
         }
-        PartFile.open(folder, NAME, LOCKED).close();
+        TestParts.open(folder, NAME, LOCKED).close();
     }
 
     /** Fetches what is missing, blocks in any order, on several threads, and says which chunks were verified. */
@@ -109,7 +109,7 @@ class PartFileCrashTest {
         public static void main(String[] arguments) throws Exception {
             TestContent content = content();
             Random random = new Random(Long.parseLong(arguments[1]));
-            try (PartFile part = PartFile.open(Path.of(arguments[0]), NAME, content.id())) {
+            try (PartFile part = TestParts.open(Path.of(arguments[0]), NAME, content.id())) {
                 part.manifest(content.manifest());
                 System.out.println("open");
                 List<BlockRun> missing = new ArrayList<>();
@@ -145,7 +145,7 @@ class PartFileCrashTest {
     /** Holds the file until it is killed. */
     static final class Holder {
         public static void main(String[] arguments) throws Exception {
-            try (PartFile part = PartFile.open(Path.of(arguments[0]), NAME, LOCKED)) {
+            try (PartFile part = TestParts.open(Path.of(arguments[0]), NAME, LOCKED)) {
                 System.out.println(part.isComplete() ? "complete" : "open");
                 Thread.currentThread().join();
             }

@@ -41,7 +41,7 @@ class PartFileDamageTest {
     /** Chunks 0 and 3 are held, of chunk 2 the first block came. */
     @BeforeEach
     void fetchSome() throws Exception {
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             data = part.partPath();
             map = data.resolveSibling(data.getFileName() + ".map");
             part.manifest(content.manifest());
@@ -78,8 +78,8 @@ class PartFileDamageTest {
     @Test
     void a_map_that_is_gone_costs_no_verified_chunk() throws Exception {
         Files.delete(map);
-        PartFile.open(folder, NAME, content.id()).close();
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        TestParts.open(folder, NAME, content.id()).close();
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().isEmpty()).isTrue();
             part.manifest(content.manifest());
             assertThat(part.held().indexes()).containsExactly(0, 3);
@@ -88,7 +88,7 @@ class PartFileDamageTest {
 
     private void requireAllSurvives(byte[] damagedMap, String where) throws Exception {
         Files.write(map, damagedMap);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             part.manifest(content.manifest());
             assertThat(part.held().indexes()).as(where).containsExactly(0, 3);
         }
@@ -99,7 +99,7 @@ class PartFileDamageTest {
         byte[] damaged = goodMap.clone();
         damaged[(int) layout.blocks(PARTIAL.value())] = (byte) 0b011;
         Files.write(map, damaged);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.missingBlocks(PARTIAL).stream()).containsExactly(2);
             assertThat(accept(part, new BlockRun(PARTIAL, 2, 1))).isEqualTo(Accepted.CORRUPT);
             part.forget(PARTIAL);
@@ -111,7 +111,7 @@ class PartFileDamageTest {
     void after_a_restart_of_the_machine_what_is_held_is_checked() throws Exception {
         damageData(0);
         setSlots(new MapSlot(9, "another boot", held(0, 3)), null);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(3);
             assertThat(part.missingBlocks(new ChunkIndex(0)).cardinality()).isEqualTo(3);
             assertThat(accept(part, content.wholeOf(new ChunkIndex(0)))).isEqualTo(Accepted.VERIFIED);
@@ -121,12 +121,17 @@ class PartFileDamageTest {
     @Test
     void a_check_that_is_given_up_loses_nothing_and_lets_the_file_go() throws Exception {
         setSlots(new MapSlot(9, "another boot", held(0, 3)), null);
-        assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id(), (done, total) -> {
-                    throw new CancellationException();
-                }))
+        assertThatThrownBy(() -> PartFile.open(
+                        folder,
+                        NAME,
+                        content.id(),
+                        (done, total) -> {
+                            throw new CancellationException();
+                        },
+                        Umask.NONE))
                 .isInstanceOf(CancellationException.class);
 
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(0, 3);
         }
     }
@@ -134,7 +139,7 @@ class PartFileDamageTest {
     @Test
     void what_somebody_wrote_to_while_it_was_closed_is_checked() throws Exception {
         damageData(0);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(3);
         }
     }
@@ -143,7 +148,7 @@ class PartFileDamageTest {
     void what_the_disk_was_not_told_to_keep_is_checked() throws Exception {
         damageData(0);
         setSlots(null, new MapSlot(1, PartMark.of(data), held(3)));
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(3);
         }
     }
@@ -152,7 +157,7 @@ class PartFileDamageTest {
     void the_later_slot_counts() throws Exception {
         damageData(3);
         setSlots(new MapSlot(8, PartMark.of(data), held(0)), new MapSlot(7, "another boot", held(0, 3)));
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(0);
         }
     }
@@ -162,7 +167,7 @@ class PartFileDamageTest {
         try (FileChannel channel = FileChannel.open(data, StandardOpenOption.WRITE)) {
             channel.truncate(150_000);
         }
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(0);
             assertThat(Files.size(data)).isEqualTo(160_000);
         }
@@ -171,7 +176,7 @@ class PartFileDamageTest {
     @Test
     void a_file_that_is_gone_is_begun_anew() throws Exception {
         Files.delete(data);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().isEmpty()).isTrue();
             assertThat(part.partial().isEmpty()).isTrue();
             part.manifest(content.manifest());
@@ -182,7 +187,7 @@ class PartFileDamageTest {
     @Test
     void a_chunk_of_which_all_blocks_came_before_a_crash_is_verified() throws Exception {
         setSlots(null, new MapSlot(1, PartMark.of(data), held(3)));
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.held().indexes()).containsExactly(0, 3);
         }
     }

@@ -38,7 +38,7 @@ class PartFileRefusalsTest {
         Path link = folder.resolve("." + NAME + "." + content.id().shortForm() + suffix);
         for (Path target : new Path[] {victim, folder.resolve("nowhere")}) {
             Files.createSymbolicLink(link, target);
-            assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id()))
+            assertThatThrownBy(() -> TestParts.open(folder, NAME, content.id()))
                     .satisfies(StoreKind.is(StoreException.Kind.NOT_PLAIN_FILE))
                     .hasMessageContaining("is a link");
             Files.delete(link);
@@ -51,7 +51,7 @@ class PartFileRefusalsTest {
     void nothing_is_written_into_a_file_that_has_another_name_too() throws Exception {
         Path victim = Files.writeString(folder.resolve("victim"), "precious");
         Files.createLink(folder.resolve("." + NAME + "." + content.id().shortForm() + ".part"), victim);
-        assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id()))
+        assertThatThrownBy(() -> TestParts.open(folder, NAME, content.id()))
                 .satisfies(StoreKind.is(StoreException.Kind.NOT_PLAIN_FILE));
         assertThat(victim).hasContent("precious");
     }
@@ -59,7 +59,7 @@ class PartFileRefusalsTest {
     @Test
     void a_folder_in_the_way_is_named() throws Exception {
         Files.createDirectory(folder.resolve("." + NAME + "." + content.id().shortForm() + ".part"));
-        assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id()))
+        assertThatThrownBy(() -> TestParts.open(folder, NAME, content.id()))
                 .satisfies(StoreKind.is(StoreException.Kind.NOT_PLAIN_FILE))
                 .hasMessageContaining("is a folder");
     }
@@ -95,7 +95,7 @@ class PartFileRefusalsTest {
             assertThatThrownBy(() -> part.finish(false)).satisfies(StoreKind.is(StoreException.Kind.EXISTS));
         }
         Files.delete(existing);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThat(part.isComplete()).isTrue();
             part.finish(false);
         }
@@ -153,7 +153,7 @@ class PartFileRefusalsTest {
         PartFile deleted = complete(folder, NAME);
         Files.delete(deleted.partPath());
         Files.delete(folder.resolve(deleted.partPath().getFileName() + ".map"));
-        try (PartFile begun = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile begun = TestParts.open(folder, NAME, content.id())) {
             assertThatThrownBy(() -> deleted.finish(force)).hasMessageContaining(deleted.partPath() + " was deleted");
             deleted.close();
 
@@ -189,7 +189,7 @@ class PartFileRefusalsTest {
         try (PartFile part = complete(folder, NAME)) {
             Files.createLink(folder.resolve(NAME), part.partPath());
         }
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             part.finish(false);
             assertThat(part.partPath()).doesNotExist();
         }
@@ -213,7 +213,7 @@ class PartFileRefusalsTest {
     void too_little_room_is_told_before_anything_is_fetched() throws Exception {
         Wine.skip("counts the holes of a sparse file as allocated");
         ContentId huge = new ContentId(content.id().root(), ChunkLayout.standard(1L << 43));
-        try (PartFile part = PartFile.open(folder, NAME, huge)) {
+        try (PartFile part = TestParts.open(folder, NAME, huge)) {
             assertThatThrownBy(() -> part.requireRoom(ChunkSet.all(8_192)))
                     .satisfies(StoreKind.is(StoreException.Kind.DISK_FULL))
                     .hasMessageContaining("8.0 TiB needed");
@@ -225,7 +225,7 @@ class PartFileRefusalsTest {
     @Test
     void a_file_larger_than_the_file_system_allows_leaves_nothing_behind() {
         ContentId largest = new ContentId(content.id().root(), ChunkLayout.standard(ChunkLayout.MAX_SIZE_BYTES));
-        try (PartFile part = PartFile.open(folder, NAME, largest)) {
+        try (PartFile part = TestParts.open(folder, NAME, largest)) {
             assertThat(part.held().isEmpty()).isTrue(); // some file systems allow it
         } catch (StoreException e) {
             assertThat(e)
@@ -238,14 +238,14 @@ class PartFileRefusalsTest {
     @Test
     @Needs(Ability.PROCESS_DETAILS)
     void a_folder_that_may_not_be_written_to_is_told_of() {
-        assertThatThrownBy(() -> PartFile.open(Path.of("/sys"), NAME, content.id()))
+        assertThatThrownBy(() -> TestParts.open(Path.of("/sys"), NAME, content.id()))
                 .satisfies(StoreKind.is(StoreException.Kind.NO_PERMISSION, StoreException.Kind.READ_ONLY))
                 .hasMessageContaining("cannot open /sys/");
     }
 
     @Test
     void a_folder_that_does_not_exist_is_told_of() {
-        assertThatThrownBy(() -> PartFile.open(folder.resolve("none"), NAME, content.id()))
+        assertThatThrownBy(() -> TestParts.open(folder.resolve("none"), NAME, content.id()))
                 .satisfies(StoreKind.is(StoreException.Kind.DISK_FAILED))
                 .hasMessageContaining("no such file or folder");
     }
@@ -254,7 +254,7 @@ class PartFileRefusalsTest {
     void another_content_of_the_same_name_and_digits_is_told_of() throws Exception {
         ContentId other = new ContentId(content.id().root(), ChunkLayout.ofChunkCount(50_000, 5));
         complete(folder, NAME).close();
-        assertThatThrownBy(() -> PartFile.open(folder, NAME, other))
+        assertThatThrownBy(() -> TestParts.open(folder, NAME, other))
                 .satisfies(StoreKind.is(StoreException.Kind.EXISTS))
                 .hasMessageContaining("different content");
     }
@@ -262,7 +262,7 @@ class PartFileRefusalsTest {
     @Test
     void runs_and_buffers_that_do_not_fit_are_refused() throws Exception {
         ChunkIndex first = new ChunkIndex(0);
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
+        try (PartFile part = TestParts.open(folder, NAME, content.id())) {
             assertThatThrownBy(() -> part.accept(new BlockRun(first, 0, 1), ByteBuffer.allocate(16_383)))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> part.accept(new BlockRun(first, 3, 2), ByteBuffer.allocate(16_384)))
@@ -274,7 +274,7 @@ class PartFileRefusalsTest {
 
     @Test
     void a_closed_file_says_so() throws Exception {
-        PartFile part = PartFile.open(folder, NAME, content.id());
+        PartFile part = TestParts.open(folder, NAME, content.id());
         part.close();
         part.close();
         BlockRun whole = content.wholeOf(new ChunkIndex(0));
@@ -285,7 +285,7 @@ class PartFileRefusalsTest {
     }
 
     private PartFile complete(Path where, String name) throws StoreException {
-        PartFile part = PartFile.open(where, name, content.id());
+        PartFile part = TestParts.open(where, name, content.id());
         BlockRun whole = content.wholeOf(new ChunkIndex(0));
         assertThat(part.accept(whole, content.slice(whole))).isIn(Accepted.VERIFIED, Accepted.DUPLICATE);
         return part;

@@ -138,7 +138,7 @@ class PartFileTest {
     @Test
     void a_content_of_one_chunk_needs_no_manifest_from_anybody() throws Exception {
         TestContent small = TestContent.standard(20_000);
-        try (PartFile part = PartFile.open(folder, "small", small.id())) {
+        try (PartFile part = TestParts.open(folder, "small", small.id())) {
             assertThat(part.accept(small.wholeOf(FIRST), small.slice(small.wholeOf(FIRST))))
                     .isEqualTo(Accepted.VERIFIED);
             part.finish(false);
@@ -149,7 +149,7 @@ class PartFileTest {
     @Test
     void a_file_of_no_bytes_finishes_at_once() throws Exception {
         try (PartFile part =
-                PartFile.open(folder, "empty", TestContent.standard(0).id())) {
+                TestParts.open(folder, "empty", TestContent.standard(0).id())) {
             assertThat(part.isComplete()).isTrue();
             part.finish(false);
         }
@@ -276,7 +276,7 @@ class PartFileTest {
     void a_name_of_full_length_works_too() throws Exception {
         String name = "ä".repeat(127) + "x";
         TestContent small = TestContent.standard(10);
-        try (PartFile part = PartFile.open(folder, name, small.id())) {
+        try (PartFile part = TestParts.open(folder, name, small.id())) {
             part.accept(small.wholeOf(FIRST), small.slice(small.wholeOf(FIRST)));
             part.finish(false);
         }
@@ -287,10 +287,10 @@ class PartFileTest {
     void a_chunk_too_large_for_its_hashes_to_be_kept_is_read_back() throws Exception {
         ChunkLayout layout = ChunkLayout.ofChunkCount(300_000, 1);
         TestContent lone = new TestContent(layout);
-        try (PartFile part = PartFile.open(folder, "lone", lone.id())) {
+        try (PartFile part = TestParts.open(folder, "lone", lone.id())) {
             part.accept(new BlockRun(FIRST, 0, 10), lone.slice(new BlockRun(FIRST, 0, 10)));
         }
-        try (PartFile part = PartFile.open(folder, "lone", lone.id())) {
+        try (PartFile part = TestParts.open(folder, "lone", lone.id())) {
             assertThat(part.accept(new BlockRun(FIRST, 10, 9), lone.slice(new BlockRun(FIRST, 10, 9))))
                     .isEqualTo(Accepted.VERIFIED);
         }
@@ -322,7 +322,7 @@ class PartFileTest {
     }
 
     private PartFile open() throws StoreException {
-        return PartFile.open(folder, "film.mkv", content.id());
+        return TestParts.open(folder, "film.mkv", content.id());
     }
 
     private PartFile openComplete() throws StoreException {

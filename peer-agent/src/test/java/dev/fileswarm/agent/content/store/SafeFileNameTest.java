@@ -50,7 +50,7 @@ class SafeFileNameTest {
                 .message()
                 .doesNotContainPattern("\\p{Cntrl}");
         assertThatThrownBy(() ->
-                        PartFile.open(folder, name, TestContent.standard(1).id()))
+                        TestParts.open(folder, name, TestContent.standard(1).id()))
                 .satisfies(StoreKind.is(StoreException.Kind.NAME_REFUSED));
         assertThat(folder).isEmptyDirectory();
     }

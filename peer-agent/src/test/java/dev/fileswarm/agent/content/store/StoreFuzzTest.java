@@ -65,7 +65,7 @@ class StoreFuzzTest {
         TestContent content = new TestContent(ChunkLayout.ofChunkCount(4 * 20_000, 4));
         Path map;
         Path data;
-        try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+        try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
             part.manifest(content.manifest());
             BlockRun all = content.wholeOf(new ChunkIndex(1));
             part.accept(all, content.slice(all), new java.util.BitSet());
@@ -76,7 +76,7 @@ class StoreFuzzTest {
         new Mutations(seed, List.of(Files.readAllBytes(map))).feed(50, bytes -> {
             Files.write(map, bytes);
             Files.write(data, goodData);
-            try (PartFile part = PartFile.open(folder, "a.bin", content.id())) {
+            try (PartFile part = TestParts.open(folder, "a.bin", content.id())) {
                 part.manifest(content.manifest());
                 assertThat(part.held().indexes()).isSubsetOf(1);
             } catch (StoreException e) {

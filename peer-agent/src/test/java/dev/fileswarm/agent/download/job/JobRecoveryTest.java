@@ -13,6 +13,8 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,11 @@ class JobRecoveryTest {
         try (Catalogue catalogue = Catalogue.open(folder.resolve("store"));
                 SharedFiles files = heard.open(catalogue);
                 UnfinishedFiles unfinished = new UnfinishedFiles(heard.library, files)) {
-            catalogue.download(new DownloadEntry(HUGE, folder, "huge", DownloadEntry.State.PAUSED));
+            catalogue.download(
+                    new DownloadEntry(HUGE, folder, "huge", DownloadEntry.State.PAUSED),
+                    Map.of(),
+                    List.of(),
+                    /* toDisk= */ true);
             JobTable table = new JobTable(new JobStore(catalogue));
             JobRecovery recovery = new JobRecovery(
                     table, request -> new FileTarget(request, unfinished, null, null, null, null, null));

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -60,7 +61,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
             hole.setLength(HUGE.sizeBytes());
         }
         try (Catalogue catalogue = Catalogue.open(folder.resolve("agent").resolve("store"))) {
-            catalogue.download(new DownloadEntry(HUGE, into, "huge", state));
+            catalogue.download(new DownloadEntry(HUGE, into, "huge", state), Map.of(), List.of(), /* toDisk= */ true);
         }
 
         agent = open("agent");

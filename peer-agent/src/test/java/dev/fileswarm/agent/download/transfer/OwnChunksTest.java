@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
@@ -40,7 +41,7 @@ class OwnChunksTest {
     }
 
     private PartFile partWith(String name, int... chunks) throws IOException {
-        PartFile part = PartFile.open(folder, name, content.id());
+        PartFile part = TestParts.open(folder, name, content.id());
         part.manifest(content.manifest());
         for (int chunk : chunks) {
             BlockRun blocks = content.wholeOf(new ChunkIndex(chunk));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TestAgent;
@@ -49,9 +50,8 @@ class AttachableRolloutTest extends SubscriberFixture {
     }
 
     private void subscribeAttachable(String hook) throws Exception {
-        ben().subscribe(Subscription.of(
-                        APP, into.toString(), StorageOptions.DEFAULT, new WorkloadOptions(hook, null, null, 60))
-                .asAttachable());
+        ben().subscribe(attachable(Subscription.of(
+                APP, into.toString(), StorageOptions.DEFAULT, new WorkloadOptions(hook, null, null, 60))));
     }
 
     private void restartWithoutReports() throws Exception {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.selecting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TestAgent;
@@ -102,10 +103,10 @@ class PartialSubscriptionTest extends SubscriberFixture {
     void the_size_limit_counts_only_the_part() throws Exception {
         var limited =
                 Subscription.of(APP, into.toString(), new StorageOptions(2, 1_000L, false, true), WorkloadOptions.NONE);
-        ben().subscribe(limited.selecting(new PathSelection(List.of(), List.of("weights"))));
+        ben().subscribe(selecting(limited, new PathSelection(List.of(), List.of("weights"))));
         rollOut("one");
         rollOut("two");
-        ben().subscribe(limited.selecting(new PathSelection(List.of(), List.of("name"))));
+        ben().subscribe(selecting(limited, new PathSelection(List.of(), List.of("name"))));
 
         assertThat(await(State.FAILED, 2).progress().reason()).contains("the selected part of anna/app:v2 has 3");
     }
@@ -145,8 +146,9 @@ class PartialSubscriptionTest extends SubscriberFixture {
     }
 
     private Subscription part(String reference, String... include) {
-        return Subscription.of(reference, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(HOOK))
-                .selecting(new PathSelection(List.of(include), List.of()));
+        return selecting(
+                Subscription.of(reference, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(HOOK)),
+                new PathSelection(List.of(include), List.of()));
     }
 
     private void apply(Subscription subscription, long version) throws Exception {

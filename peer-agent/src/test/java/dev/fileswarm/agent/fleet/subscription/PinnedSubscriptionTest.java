@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,7 @@ class PinnedSubscriptionTest extends SubscriberFixture {
         Folders.deleteRecursively(into.resolve(".fileswarm/metadata"));
         agents.tracker.away(true);
 
-        ben().subscribe(pinOf(1).asAttachable());
+        ben().subscribe(attachable(pinOf(1)));
 
         assertThat(await(State.LIVE, 1).liveVersion()).isEqualTo(1);
         assertThat(new AttachPoint(into).live()).contains(1L);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.selecting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.platform.Ability;
@@ -42,7 +43,7 @@ class StoredSubscriptionsTest {
     @Test
     void a_lease_has_its_last_subscription_until_it_ends() throws Exception {
         Subscription.Live whole = Subscription.of("anna/app", "/srv");
-        Subscription part = whole.selecting(new PathSelection(List.of("a"), List.of()));
+        Subscription part = selecting(whole, new PathSelection(List.of("a"), List.of()));
         SupervisorLease lease = SupervisorLease.of(home, part);
         Files.createDirectories(lease.path());
         lease.begin(whole);

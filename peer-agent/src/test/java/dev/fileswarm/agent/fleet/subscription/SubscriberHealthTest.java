@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TestAgent;
@@ -116,7 +117,7 @@ class SubscriberHealthTest extends SubscriberFixture {
 
     @Test
     void an_attached_server_outlives_its_agent_and_takes_its_canary_back() throws Exception {
-        ben().subscribe(Subscription.of(APP, into.toString()).asAttachable());
+        ben().subscribe(attachable(Subscription.of(APP, into.toString())));
         try (TestConsumer pod =
                 new TestConsumer(into, folder.resolve("pod"), new WorkloadOptions(null, CHECK, SERVER, 60))) {
             rollOut("one");
@@ -146,7 +147,7 @@ class SubscriberHealthTest extends SubscriberFixture {
         Path own = attaches ? folder.resolve("pod") : into;
         ben().subscribe(
                         attaches
-                                ? Subscription.of(APP, into.toString()).asAttachable()
+                                ? attachable(Subscription.of(APP, into.toString()))
                                 : Subscription.of(
                                         APP,
                                         into.toString(),

@@ -78,8 +78,13 @@ class GatewayAccessTest {
     }
 
     private static GuestLinkRequest fileLink(long lifetimeSeconds) {
-        return GuestLinkRequest.ofFile(
-                TestTree.idOf(TEXT.getBytes(StandardCharsets.UTF_8)).toString(), null, lifetimeSeconds);
+        return new GuestLinkRequest(
+                null,
+                TestTree.idOf(TEXT.getBytes(StandardCharsets.UTF_8)).toString(),
+                null,
+                lifetimeSeconds,
+                /* follow= */ false,
+                null);
     }
 
     @Test

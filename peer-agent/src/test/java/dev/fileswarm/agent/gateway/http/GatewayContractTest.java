@@ -70,7 +70,7 @@ class GatewayContractTest {
         agents.push(lab.writeFolder(folder.resolve("lab")), "lab");
         gateway = new TestGateway(anna, TestGateway.behindProxy("https://files.example"));
         token = Files.readString(gateway.address.tokenFile()).strip();
-        offerLink = linkId(GuestLinkRequest.ofFile(CONTENT, NAME, 600));
+        offerLink = linkId(new GuestLinkRequest(null, CONTENT, NAME, 600, /* follow= */ false, null));
         versionLink = linkId(GuestLinkRequest.ofArtifact("anna/lab", 600));
     }
 

@@ -173,7 +173,7 @@ class GatewayGuestsTest {
         String content = TestTree.idOf(Files.readAllBytes(file)).toString();
         Agent carl = agents.agent("carl");
         carl.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
-        String link = link(GuestLinkRequest.ofFile(content, "gone.bin", 600));
+        String link = link(new GuestLinkRequest(null, content, "gone.bin", 600, /* follow= */ false, null));
 
         carl.withdraw(List.of("gone.bin"));
 
@@ -479,8 +479,13 @@ class GatewayGuestsTest {
                 linkTo("anna/closed/docs"),
                 link(new GuestLinkRequest("anna/lab/docs", null, null, 600, /* follow= */ true, null)),
                 signedLinkToDocs());
-        String offer = link(GuestLinkRequest.ofFile(
-                TestTree.idOf("notes.txt".getBytes(StandardCharsets.UTF_8)).toString(), "notes.txt", 600));
+        String offer = link(new GuestLinkRequest(
+                null,
+                TestTree.idOf("notes.txt".getBytes(StandardCharsets.UTF_8)).toString(),
+                "notes.txt",
+                600,
+                /* follow= */ false,
+                null));
 
         for (String docs : folders) {
             assertThat(read(form, docs).body()).contains("deep").doesNotContain("secret", "classified");

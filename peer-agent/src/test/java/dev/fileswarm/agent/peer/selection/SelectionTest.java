@@ -305,11 +305,11 @@ class SelectionTest {
         join(selection, ANN, ChunkSet.all(1));
         selection.next(0);
         join(selection, BOB, ChunkSet.all(1));
-        assertThat(asks(selection.next(3 * SECOND))).extracting(Step::peer).containsExactly(BOB);
+        assertThat(asks(selection.next(3 * SECOND))).extracting(Step.Ask::peer).containsExactly(BOB);
         selection.leave(ANN);
         join(selection, CAT, ChunkSet.all(1));
 
-        assertThat(asks(selection.next(5 * SECOND))).extracting(Step::peer).containsExactly(CAT);
+        assertThat(asks(selection.next(5 * SECOND))).extracting(Step.Ask::peer).containsExactly(CAT);
     }
 
     @Test
@@ -325,7 +325,7 @@ class SelectionTest {
 
         List<Step> steps = selection.next(5 * SECOND);
         assertThat(steps.getFirst()).isInstanceOf(Step.Withdraw.class);
-        assertThat(steps).extracting(Step::peer).containsExactly(BOB, CAT);
+        assertThat(steps).extracting(SelectionTest::peerOf).containsExactly(BOB, CAT);
         join(selection, dan, ChunkSet.all(1));
         assertThat(selection.next(5 * SECOND + SECOND / 2)).isEmpty();
     }
@@ -439,7 +439,7 @@ class SelectionTest {
         List<Step.Ask> asks = asks(selection.next(0));
 
         assertThat(selection.withdrawAll())
-                .extracting(Step::ask)
+                .extracting(step -> ((Step.Withdraw) step).ask())
                 .containsExactlyElementsOf(asks.stream().map(Step.Ask::ask).toList());
         assertThat(selection.isExpectingBlocks()).isFalse();
         assertThat(chunksAskedFrom(ANN, selection.next(SECOND))).containsOnly(4);
@@ -470,6 +470,13 @@ class SelectionTest {
         BitSet blocks = new BitSet();
         blocks.set(first, end);
         return blocks;
+    }
+
+    private static PeerName peerOf(Step step) {
+        return switch (step) {
+            case Step.Ask ask -> ask.peer();
+            case Step.Withdraw withdraw -> withdraw.peer();
+        };
     }
 
     private static List<Step.Ask> asks(List<? extends Step> steps) {

@@ -83,7 +83,7 @@ class SiteSelectionTest {
 
     private static List<Integer> imports(Selection selection, long nowNanos) {
         return selection.next(nowNanos).stream()
-                .filter(step -> step instanceof Step.Ask && step.peer().equals(ORIGIN))
+                .filter(step -> step instanceof Step.Ask ask && ask.peer().equals(ORIGIN))
                 .map(step -> ((Step.Ask) step).run().chunk().value())
                 .toList();
     }

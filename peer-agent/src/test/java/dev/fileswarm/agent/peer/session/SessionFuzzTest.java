@@ -25,6 +25,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -81,7 +82,10 @@ class SessionFuzzTest {
             case 0 -> peer.does(peer.session.follow(ScriptedPeer.content(random.nextInt(3))));
             case 1 ->
                 peer.session.requestBlocks(
-                        ScriptedPeer.content(random.nextInt(3)), run(random), new Route(random.nextInt(4)));
+                        ScriptedPeer.content(random.nextInt(3)),
+                        run(random),
+                        Optional.empty(),
+                        new Route(random.nextInt(4)));
             case 2 -> peer.does(peer.session.cancel(random.nextInt(20)));
             case 3 ->
                 peer.session.requestHashes(

@@ -27,6 +27,7 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
@@ -78,14 +79,17 @@ class SessionTest {
     void unfollowingWithdrawsWhatIsOpen() {
         session.follow(CONTENT);
         session.follow(content(2));
-        Request mine = session.requestBlocks(CONTENT, run(0, 0, 4), Route.LINK).orElseThrow();
-        session.requestBlocks(content(2), run(0, 0, 4), Route.LINK).orElseThrow();
+        Request mine = session.requestBlocks(CONTENT, run(0, 0, 4), Optional.empty(), Route.LINK)
+                .orElseThrow();
+        session.requestBlocks(content(2), run(0, 0, 4), Optional.empty(), Route.LINK)
+                .orElseThrow();
         assertThat(session.unfollow(CONTENT, Follow.Wish.DONE))
                 .containsExactly(
                         new Action.Send(new Cancel(mine.request())),
                         new Action.Send(new Follow(CONTENT, Follow.Wish.DONE)));
         assertThat(session.unfollow(CONTENT, Follow.Wish.DONE)).isEmpty();
-        assertThat(session.requestBlocks(CONTENT, run(0, 0, 4), Route.LINK)).isEmpty();
+        assertThat(session.requestBlocks(CONTENT, run(0, 0, 4), Optional.empty(), Route.LINK))
+                .isEmpty();
     }
 
     // asking
@@ -227,7 +231,7 @@ class SessionTest {
         ScriptedPeer other = ScriptedPeer.opened();
         other.session.follow(CONTENT);
         int blocks = other.session
-                .requestBlocks(CONTENT, run(0, 0, 1), Route.LINK)
+                .requestBlocks(CONTENT, run(0, 0, 1), Optional.empty(), Route.LINK)
                 .orElseThrow()
                 .request();
         assertThat(other.says(new Hashes(blocks, 0, new byte[32])).farewell())
@@ -328,7 +332,7 @@ class SessionTest {
 
     private int requested(int chunk, int first, int count) {
         session.follow(CONTENT);
-        return session.requestBlocks(CONTENT, run(chunk, first, count), Route.LINK)
+        return session.requestBlocks(CONTENT, run(chunk, first, count), Optional.empty(), Route.LINK)
                 .orElseThrow()
                 .request();
     }

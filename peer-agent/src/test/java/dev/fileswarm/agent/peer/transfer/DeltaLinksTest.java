@@ -40,7 +40,8 @@ class DeltaLinksTest {
     private void connect(Compression holderMode, TransportChoice transport) throws Exception {
         System.arraycopy(ownBase.bytes, 100, next.bytes, 100, SIZE_BYTES - 100);
         follower.base = Optional.of(LocalBase.atSameOffsets(ownBase.asBase(), next.content()));
-        asker = new TestPeer(cluster, "asker", folder, PeerIdentity.generate(), PoolSettings.standard("test"));
+        asker = new TestPeer(
+                cluster, "asker", folder, PeerIdentity.generate(), PoolSettings.standard("test", Compression.AUTO));
         holder = new TestPeer(
                 cluster, "holder", folder, PeerIdentity.generate(), PoolSettings.standard("test", holderMode));
         holder.share(next);

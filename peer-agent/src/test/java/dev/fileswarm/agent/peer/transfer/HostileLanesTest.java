@@ -159,7 +159,7 @@ class HostileLanesTest extends LaneFixture {
     @Test
     void aLaneThatBreaksWithinAnAnswerReturnsTheRequest() throws Exception {
         PeerConnection bobsLink = bob.linkTo("mallory");
-        bobsLink.follow(source.content(), follower);
+        bobsLink.follow(source.content(), follower, TransportChoice.AUTO);
         bobsLink.resizeLanes(1);
         RawTls lane = dial(mallory)
                 .send(new LaneControl(JOIN, next(link, LaneControl.class).lane()));
@@ -184,7 +184,7 @@ class HostileLanesTest extends LaneFixture {
         ContentId content = new ContentId(
                 source.content().root(), ChunkLayout.standard(LaneScheduler.MIN_CONTENT_BYTES - bytesBelowMinimum));
         PeerConnection bobsLink = bob.linkTo("mallory");
-        bobsLink.follow(content, follower);
+        bobsLink.follow(content, follower, TransportChoice.AUTO);
         int requests = 120;
 
         for (int i = 0; i < requests; i++) {

@@ -65,7 +65,7 @@ class HostilePeerTest {
         bob = new TestPeer(cluster, "bob", folder);
         bob.share(source);
         bobSeenByAlice = alice.connect(bob);
-        bobSeenByAlice.follow(source.content(), follower);
+        bobSeenByAlice.follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 8 of 8 chunks");
     }
 
@@ -264,7 +264,7 @@ class HostilePeerTest {
 
     @Test
     void whoReadsNothingForTooLongIsCutOff() throws Exception {
-        PoolSettings standard = PoolSettings.standard("test");
+        PoolSettings standard = PoolSettings.standard("test", Compression.AUTO);
         PoolSettings impatient = new PoolSettings(
                 "test",
                 standard.maxLinks(),

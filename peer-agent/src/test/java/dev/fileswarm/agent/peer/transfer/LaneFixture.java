@@ -46,7 +46,12 @@ abstract class LaneFixture {
     TestPeer peer(String name, TcpSettings tcp) throws IOException {
         PeerIdentity identity = PeerIdentity.generate();
         return closeLater(new TestPeer(
-                cluster.membership(name, identity), folder, identity, PoolSettings.standard("test"), tcp, clock));
+                cluster.membership(name, identity),
+                folder,
+                identity,
+                PoolSettings.standard("test", Compression.AUTO),
+                tcp,
+                clock));
     }
 
     static BlockRun chunk(int index) {

@@ -24,7 +24,7 @@ class LeadingTest {
 
     private RecordingFollower follow(TestPeer peer, TestPeer seed) throws Exception {
         RecordingFollower follower = new RecordingFollower();
-        peer.connect(seed).follow(source.content(), follower);
+        peer.connect(seed).follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).startsWith("holds");
         return follower;
     }

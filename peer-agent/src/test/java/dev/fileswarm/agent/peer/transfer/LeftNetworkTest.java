@@ -51,7 +51,7 @@ class LeftNetworkTest {
                 transport,
                 Lanes.NONE,
                 events,
-                PoolSettings.standard("test"),
+                PoolSettings.standard("test", Compression.AUTO),
                 Clock.system(),
                 timers);
     }

@@ -83,7 +83,7 @@ class LimitsTest {
         TestPeer reader = peer("reader");
         RecordingFollower follower = new RecordingFollower();
         RemotePeer remote = reader.connect(seed);
-        remote.follow(source.content(), follower);
+        remote.follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).startsWith("holds");
         int request = remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 16));
 

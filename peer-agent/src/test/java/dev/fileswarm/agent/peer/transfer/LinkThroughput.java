@@ -94,7 +94,7 @@ final class LinkThroughput {
                 Sink follower = new Sink(remote, content(sizeBytes), hashes);
                 long startNanos = System.nanoTime();
                 long startCpuNanos = cpuNanos();
-                remote.follow(follower.content, follower);
+                remote.follow(follower.content, follower, TransportChoice.AUTO);
                 follower.done.get();
                 double seconds = (System.nanoTime() - startNanos) / 1e9;
                 double cpuSeconds = (cpuNanos() - startCpuNanos) / 1e9;
@@ -168,7 +168,7 @@ final class LinkThroughput {
                 new TcpTransport(identity, TcpSettings.standard(), timers, new Traffic(Clock.system())),
                 Lanes.NONE,
                 PoolListener.NONE,
-                PoolSettings.standard("throughput"),
+                PoolSettings.standard("throughput", Compression.AUTO),
                 Clock.system(),
                 timers);
     }

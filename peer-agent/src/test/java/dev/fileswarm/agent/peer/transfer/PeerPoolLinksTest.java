@@ -73,7 +73,7 @@ class PeerPoolLinksTest {
                         cluster.membership("alice", identity),
                         folder,
                         identity,
-                        PoolSettings.standard("test"),
+                        PoolSettings.standard("test", Compression.AUTO),
                         patient)) {
             alice.share(source);
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
@@ -106,7 +106,8 @@ class PeerPoolLinksTest {
                 there.get();
                 back.get();
                 await().until(() -> isServed(alice, bob, source) && isServed(bob, alice, source));
-                alice.pool.find(new PeerName("bob")).orElseThrow().close(CloseReason.DONE, "next round");
+                ((PeerConnection) alice.pool.find(new PeerName("bob")).orElseThrow())
+                        .close(CloseReason.DONE, "next round");
                 await().until(() ->
                         alice.pool.peers().isEmpty() && bob.pool.peers().isEmpty());
             }
@@ -148,12 +149,13 @@ class PeerPoolLinksTest {
                         cluster.membership("alice", identity),
                         folder,
                         identity,
-                        PoolSettings.standard("test"),
+                        PoolSettings.standard("test", Compression.AUTO),
                         patient)) {
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
             RemotePeer remote =
                     alice.pool.connect(new PeerName("bob"), bob.identity.key(), List.of(nobody, nobody, bob.address()));
-            assertThat(remote.address().tcpPort()).isEqualTo(bob.address().tcpPort());
+            assertThat(((PeerConnection) remote).address().tcpPort())
+                    .isEqualTo(bob.address().tcpPort());
         }
     }
 
@@ -203,7 +205,8 @@ class PeerPoolLinksTest {
             carol.connect(bob);
             dora.connect(bob).close(CloseReason.DONE, "only to see that three are taken");
             await().until(() -> bob.pool.peers().size() == 2);
-            bob.pool.find(new PeerName("alice")).orElseThrow().close(CloseReason.DONE, "to make room");
+            ((PeerConnection) bob.pool.find(new PeerName("alice")).orElseThrow())
+                    .close(CloseReason.DONE, "to make room");
             await().until(() -> bob.pool.peers().size() == 1);
             bob.connect(seed);
             assertThatThrownBy(() -> dora.connect(bob))
@@ -240,7 +243,7 @@ class PeerPoolLinksTest {
                         cluster.membership("alice", identity),
                         folder,
                         identity,
-                        PoolSettings.standard("test"),
+                        PoolSettings.standard("test", Compression.AUTO),
                         patient)) {
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
             FutureTask<RemotePeer> first = new FutureTask<>(
@@ -265,7 +268,7 @@ class PeerPoolLinksTest {
                 TestPeer carol = new TestPeer(cluster, "carol", folder)) {
             bob.share(source);
             RecordingFollower follower = new RecordingFollower();
-            alice.connect(bob).follow(source.content(), follower);
+            alice.connect(bob).follow(source.content(), follower, TransportChoice.AUTO);
             carol.connect(bob);
             await().until(() -> carol.events.lines.contains("closed bob DONE"));
             assertThat(alice.pool.peers()).hasSize(1);
@@ -277,7 +280,7 @@ class PeerPoolLinksTest {
         try (TestPeer bob = new TestPeer(cluster, "bob", folder);
                 TestPeer alice = new TestPeer(cluster, "alice", folder)) {
             RecordingFollower follower = new RecordingFollower();
-            alice.connect(bob).follow(new MemorySource(1, MIB).content(), follower);
+            alice.connect(bob).follow(new MemorySource(1, MIB).content(), follower, TransportChoice.AUTO);
             assertThat(follower.next()).startsWith("holds");
             bob.pool.close();
             assertThat(follower.next()).isEqualTo("gone SHUTTING_DOWN");
@@ -302,7 +305,7 @@ class PeerPoolLinksTest {
         List<RemotePeer> links = asker.pool.peers();
         if (links.size() != 1) return false;
         RecordingFollower follower = new RecordingFollower();
-        links.getFirst().follow(source.content(), follower);
+        links.getFirst().follow(source.content(), follower, TransportChoice.AUTO);
         try {
             boolean isServed = follower.next().startsWith("holds");
             links.getFirst().unfollow(follower, Follow.Wish.DONE);

@@ -50,7 +50,7 @@ class PeerPoolTest {
         RecordingFollower first = new RecordingFollower();
         RecordingFollower second = new RecordingFollower();
         for (RecordingFollower follower : List.of(first, second)) {
-            remote.follow(source.content(), follower);
+            remote.follow(source.content(), follower, TransportChoice.AUTO);
             assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
         }
         remote.request(first, new BlockRun(new ChunkIndex(0), 0, 1));
@@ -71,7 +71,7 @@ class PeerPoolTest {
         bob.share(source);
         RecordingFollower follower = new RecordingFollower();
         RemotePeer remote = alice.connect(bob);
-        remote.follow(source.content(), follower);
+        remote.follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 13 of 13 chunks");
 
         int first = remote.request(follower, new BlockRun(new ChunkIndex(3), 0, 16));
@@ -89,7 +89,7 @@ class PeerPoolTest {
         alice.connect(bob);
         RemotePeer back = bob.connect(alice);
         RecordingFollower follower = new RecordingFollower();
-        back.follow(source.content(), follower);
+        back.follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
         int request = back.requestChunkHashes(follower, 1, 3);
         assertThat(follower.next()).isEqualTo("hashes " + request + " from 1 count 3");
@@ -104,7 +104,7 @@ class PeerPoolTest {
         bob.share(source);
         RecordingFollower follower = new RecordingFollower();
         RemotePeer remote = alice.connect(bob);
-        remote.follow(source.content(), follower);
+        remote.follow(source.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 2 of 4 chunks");
         source.gain(2);
         bob.pool.chunkVerified(source.content(), Scope.PUBLIC, new ChunkIndex(2));
@@ -121,7 +121,7 @@ class PeerPoolTest {
         ContentId unknown = new MemorySource(4, MIB).content();
         RecordingFollower follower = new RecordingFollower();
         RemotePeer remote = alice.connect(bob);
-        remote.follow(unknown, follower);
+        remote.follow(unknown, follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 0 of 4 chunks");
         int request = remote.request(follower, new BlockRun(new ChunkIndex(1), 0, 1));
         assertThat(follower.next()).isEqualTo("refused " + request + " UNKNOWN_CONTENT");
@@ -141,7 +141,7 @@ class PeerPoolTest {
     void blockingAPeerEndsItsLinkAndDoesNotTellItWhy() throws Exception {
         RecordingFollower follower = new RecordingFollower();
         RemotePeer remote = alice.connect(bob);
-        remote.follow(new MemorySource(5, MIB).content(), follower);
+        remote.follow(new MemorySource(5, MIB).content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 0 of 4 chunks");
         bob.blocked.add(new PeerName("alice"));
         bob.pool.blocksChanged();
@@ -153,7 +153,7 @@ class PeerPoolTest {
     @Test
     void aRevokedCredentialLosesItsLinkAndGetsNoOther() throws Exception {
         RecordingFollower follower = new RecordingFollower();
-        alice.connect(bob).follow(new MemorySource(5, MIB).content(), follower);
+        alice.connect(bob).follow(new MemorySource(5, MIB).content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("holds 0 of 4 chunks");
 
         bob.revoked.add(alice.identity.key());
@@ -165,10 +165,10 @@ class PeerPoolTest {
 
     @Test
     void followingAnEndedLinkIsAnsweredByGone() throws Exception {
-        RemotePeer remote = alice.connect(bob);
+        PeerConnection remote = alice.connect(bob);
         remote.close(CloseReason.DONE, "enough");
         RecordingFollower follower = new RecordingFollower();
-        remote.follow(new MemorySource(6, MIB).content(), follower);
+        remote.follow(new MemorySource(6, MIB).content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).isEqualTo("gone DONE");
     }
 

@@ -181,7 +181,7 @@ class PrivateFramesTest {
             grants.put(SCOPE, cluster.grant(SCOPE, second.identity.key(), EPOCH, tomorrow));
             RecordingFollower other = new RecordingFollower();
             other.scope = SCOPE;
-            second.connect(holder).follow(secret.content(), other);
+            second.connect(holder).follow(secret.content(), other, TransportChoice.AUTO);
             assertThat(other.next()).isEqualTo(SERVED.getFirst());
             become(kind);
 
@@ -248,7 +248,7 @@ class PrivateFramesTest {
             RecordingFollower follower = new RecordingFollower();
             follower.scope = scope;
             follower.base = Optional.of(LocalBase.atSameOffsets(secret.asBase(), next.content()));
-            link.follow(next.content(), follower);
+            link.follow(next.content(), follower, TransportChoice.AUTO);
 
             assertThat(askForEverything(follower)).isEqualTo(SERVED);
             assertThat(follower.savedBytes.get() > 0).as("%s", scope).isEqualTo(scope.equals(SCOPE));
@@ -326,7 +326,7 @@ class PrivateFramesTest {
                 cluster.membership(name, identity, scope -> Optional.ofNullable(grants.get(scope))),
                 folder,
                 identity,
-                PoolSettings.standard("test"),
+                PoolSettings.standard("test", Compression.AUTO),
                 TcpSettings.standard(),
                 clock);
     }

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.session.Action;
 import dev.fileswarm.agent.peer.session.HelloCheck;
 import dev.fileswarm.agent.peer.session.Session;
@@ -267,11 +266,6 @@ public final class SimulatedEnd implements Leading.Led {
     }
 
     @Override
-    public PeerAddress address() {
-        throw new UnsupportedOperationException("a simulated link has no address");
-    }
-
-    @Override
     public void follow(ContentId content, Follower follower, TransportChoice choice) {
         if (followed.put(content, follower) != null) run(session.unfollow(content, Follow.Wish.DONE));
         run(session.follow(content));
@@ -309,7 +303,8 @@ public final class SimulatedEnd implements Leading.Led {
 
     @Override
     public int request(Follower follower, BlockRun run) {
-        return sent(contentOf(follower).flatMap(content -> session.requestBlocks(content, run, Route.LINK)))
+        return sent(contentOf(follower)
+                        .flatMap(content -> session.requestBlocks(content, run, Optional.empty(), Route.LINK)))
                 .map(Request::request)
                 .orElse(0);
     }
@@ -335,7 +330,6 @@ public final class SimulatedEnd implements Leading.Led {
         run(session.cancel(request));
     }
 
-    @Override
     public void close(CloseReason reason, String why) {
         run(session.close(reason, why));
     }

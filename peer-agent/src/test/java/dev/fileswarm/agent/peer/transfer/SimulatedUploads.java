@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /** What the gate of {@link Uploads} decides for one simulated peer: whose requests are served now. */
 public final class SimulatedUploads {
-    private static final PoolSettings SETTINGS = PoolSettings.standard("");
+    private static final PoolSettings SETTINGS = PoolSettings.standard("", Compression.AUTO);
 
     private final LongSupplier clock;
     private final UploadSlots slots;

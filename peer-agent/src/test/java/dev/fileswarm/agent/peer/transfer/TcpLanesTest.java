@@ -103,7 +103,7 @@ class TcpLanesTest extends LaneFixture {
 
         RemotePeer second = peer("second").connect(holder);
         RecordingFollower other = new RecordingFollower();
-        second.follow(source.content(), other);
+        second.follow(source.content(), other, TransportChoice.AUTO);
         second.request(other, chunk(0));
 
         awaitNoLanes();
@@ -123,8 +123,8 @@ class TcpLanesTest extends LaneFixture {
 
     private void follow(MemorySource content, int lanes) throws Exception {
         holder.share(content);
-        link = (PeerConnection) receiver.connect(holder);
-        link.follow(content.content(), follower);
+        link = receiver.connect(holder);
+        link.follow(content.content(), follower, TransportChoice.AUTO);
         assertThat(follower.next()).startsWith("holds");
         receiver.openLanes(holder, lanes);
     }

@@ -46,7 +46,7 @@ final class TestPeer implements AutoCloseable {
     private final Listener listener;
 
     TestPeer(TestCluster cluster, String name, Path folder) throws IOException {
-        this(cluster, name, folder, PeerIdentity.generate(), PoolSettings.standard("test"));
+        this(cluster, name, folder, PeerIdentity.generate(), PoolSettings.standard("test", Compression.AUTO));
     }
 
     TestPeer(TestCluster cluster, String name, Path folder, PeerIdentity identity, PoolSettings settings)
@@ -104,7 +104,7 @@ final class TestPeer implements AutoCloseable {
                 cluster.membership(name, identity),
                 folder,
                 identity,
-                PoolSettings.standard("test"),
+                PoolSettings.standard("test", Compression.AUTO),
                 TcpSettings.standard(),
                 lanes,
                 network,
@@ -155,8 +155,8 @@ final class TestPeer implements AutoCloseable {
         return new PeerAddress("127.0.0.1", listener.port(), 0);
     }
 
-    RemotePeer connect(TestPeer other) throws Exception {
-        return pool.connect(new PeerName(other.name), other.identity.key(), List.of(other.address()));
+    PeerConnection connect(TestPeer other) throws Exception {
+        return (PeerConnection) pool.connect(new PeerName(other.name), other.identity.key(), List.of(other.address()));
     }
 
     /** The link to a peer, once it is open at this end. */

@@ -41,9 +41,9 @@ class TornLinksTest {
             for (int round = 0; round < ROUNDS; round++) {
                 List<Checker> checkers = new ArrayList<>();
                 int stopAfter = random.nextInt(60);
-                RemotePeer there = alice.connect(bob);
+                PeerConnection there = alice.connect(bob);
                 checkers.add(new Checker(there, source, stopAfter, 2 + random.nextInt(4)));
-                RemotePeer back = bob.connect(alice);
+                PeerConnection back = bob.connect(alice);
                 checkers.add(new Checker(back, source, random.nextInt(60), 2 + random.nextInt(4)));
                 await().until(() -> checkers.stream().anyMatch(Checker::isDone));
                 (random.nextBoolean() ? there : back).close(CloseReason.DONE, "round is over");
@@ -85,7 +85,7 @@ class TornLinksTest {
             this.stopAfter = stopAfter;
             this.cancelEvery = cancelEvery;
             this.random = new Random(SEED + stopAfter);
-            remote.follow(source.content(), this);
+            remote.follow(source.content(), this, TransportChoice.AUTO);
         }
 
         boolean isDone() {

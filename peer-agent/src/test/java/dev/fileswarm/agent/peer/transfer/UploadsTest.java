@@ -281,7 +281,7 @@ class UploadsTest {
         Asker(TestPeer from, TestPeer to, ContentSource source) throws Exception {
             this.remote = from.connect(to);
             this.source = source;
-            remote.follow(source.content(), follower);
+            remote.follow(source.content(), follower, TransportChoice.AUTO);
             assertThat(follower.next()).startsWith("holds");
         }
 

@@ -14,9 +14,9 @@ class PendingLimitTest {
         assertThat(limit.begin(first)).isNull();
         assertThat(limit.begin(second)).isNull();
         assertThat(limit.begin(third)).isSameAs(first);
-        assertThat(limit.size()).isEqualTo(2);
         assertThat(limit.end(first)).isFalse();
         assertThat(limit.end(second)).isTrue();
         assertThat(limit.begin(first)).isNull();
+        assertThat(limit.begin(second)).isSameAs(third);
     }
 }

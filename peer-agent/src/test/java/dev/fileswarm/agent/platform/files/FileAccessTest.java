@@ -111,7 +111,6 @@ class FileAccessTest {
 
         assertThat(access.copyGroup(original, file)).isTrue();
         assertThat(access.ownerOf(file)).isEqualTo(access.ownerOf(original));
-        assertThat(access.groupNameOf(file)).isEqualTo(access.groupNameOf(original));
     }
 
     @Test

@@ -70,25 +70,11 @@ class FileInspectorTest {
     }
 
     @Test
-    void a_pipe_is_told_from_files_folders_and_devices() throws Exception {
-        Path pipe = folder.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
-                .isZero();
-
-        assertThat(inspector.isPipeOrSocket(pipe)).isTrue();
-        assertThat(inspector.isPipeOrSocket(linkTo(pipe))).isTrue();
-        assertThat(inspector.isPipeOrSocket(file)).isFalse();
-        assertThat(inspector.isPipeOrSocket(folder)).isFalse();
-        assertThat(inspector.isPipeOrSocket(Path.of("/dev/null"))).isFalse();
-    }
-
-    @Test
     void a_missing_path_is_an_error() {
         Path missing = folder.resolve("missing");
 
         assertThatThrownBy(() -> inspector.linkCount(missing)).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> inspector.diskOf(missing)).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> inspector.birthTime(missing)).isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> inspector.isPipeOrSocket(missing)).isInstanceOf(NoSuchFileException.class);
     }
 }

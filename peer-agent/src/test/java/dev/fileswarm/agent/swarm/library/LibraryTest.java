@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -130,7 +131,7 @@ class LibraryTest {
     }
 
     private PartFile partWith(String name, ChunkIndex chunk) throws IOException {
-        PartFile part = PartFile.open(folder, name, content.id());
+        PartFile part = TestParts.open(folder, name, content.id());
         part.manifest(content.manifest());
         part.accept(content.wholeOf(chunk), content.slice(content.wholeOf(chunk)));
         return part;

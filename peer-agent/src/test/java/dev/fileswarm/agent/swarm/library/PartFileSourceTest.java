@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -19,7 +20,7 @@ class PartFileSourceTest {
         TestContent content = TestContent.standard(100);
         BlockRun block = content.wholeOf(new ChunkIndex(0));
         ContentSource source;
-        try (PartFile part = PartFile.open(folder, "film.mkv", content.id())) {
+        try (PartFile part = TestParts.open(folder, "film.mkv", content.id())) {
             source = new PartFileSource(part);
             part.manifest(content.manifest());
             part.accept(block, content.slice(block));

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
@@ -532,7 +533,7 @@ class SharedFilesTest {
     void a_running_download_serves_what_it_holds_and_then_becomes_a_file_that_is_held_and_can_be_offered()
             throws Exception {
         Path target = Files.createDirectory(folder.resolve("in"));
-        try (PartFile part = PartFile.open(target, "fetched.mkv", content.id())) {
+        try (PartFile part = TestParts.open(target, "fetched.mkv", content.id())) {
             part.manifest(content.manifest());
             heard.library.add(Provider.of(part));
             ContentSource source = find(content.id());
@@ -560,7 +561,7 @@ class SharedFilesTest {
 
     @Test
     void a_download_that_is_given_up_is_gone() throws Exception {
-        try (PartFile part = PartFile.open(folder, "fetched.mkv", content.id())) {
+        try (PartFile part = TestParts.open(folder, "fetched.mkv", content.id())) {
             heard.library.add(Provider.of(part));
             heard.library.withdraw(Provider.of(part));
         }

@@ -15,6 +15,7 @@ import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.fleet.subscription.state.Target;
 import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
@@ -44,8 +45,13 @@ final class SimulatedAgent {
             "/srv/model",
             StorageOptions.keeping(SimulatedFolder.KEEP),
             new WorkloadOptions("reload", null, null, 60));
-    private static final Subscription ATTACHABLE =
-            Subscription.of("anna/model", "/srv/model").asAttachable();
+    private static final Subscription ATTACHABLE = new Subscription.Live(
+            "anna/model",
+            "/srv/model",
+            StorageOptions.DEFAULT,
+            WorkloadOptions.NONE,
+            /* attachable= */ true,
+            PathSelection.ALL);
 
     private static final int SLEEP_TICKS = 8;
 

@@ -22,10 +22,6 @@ public record SnapshotTarget(Path root, Path identities, Base base, Writeback wr
         void make(Path folder, long neededBytes) throws IOException;
     }
 
-    public SnapshotTarget(Path root, Path identities, Base base, Writeback writeback) {
-        this(root, identities, base, writeback, (_, _) -> {});
-    }
-
     /** An earlier snapshot, whose files the new one may share. Called from several threads. */
     @FunctionalInterface
     public interface Base {

@@ -30,8 +30,6 @@ final class PacketSender {
     private int probes; // packets that may be sent whatever the window says
     private long trackedPackets;
     private long lostPackets;
-    private long retransmittedBytes;
-    private long highestOffsetSent;
 
     // of the acknowledgement that is read
     private long ackLargest;
@@ -69,10 +67,6 @@ final class PacketSender {
         return lostPackets;
     }
 
-    long retransmittedBytes() {
-        return retransmittedBytes;
-    }
-
     int timeouts() {
         return timeouts;
     }
@@ -101,10 +95,6 @@ final class PacketSender {
         // it is this machine that had no time, which says nothing of the path
         if (isLate) delivery.appLimited(underWayBytes);
         if (probes > 0) probes--;
-        if (streamBytes > 0) {
-            retransmittedBytes += Math.max(0, Math.min(streamBytes, highestOffsetSent - streamFrom));
-            highestOffsetSent = Math.max(highestOffsetSent, streamFrom + streamBytes);
-        }
     }
 
     /** There is nothing to send, though there might be. */

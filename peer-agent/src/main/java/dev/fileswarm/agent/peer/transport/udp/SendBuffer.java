@@ -80,11 +80,6 @@ final class SendBuffer {
         return !lost.isEmpty() || next < Math.min(end, limit);
     }
 
-    /** Whether everything that was put in is acknowledged. */
-    boolean isDone() {
-        return base == end;
-    }
-
     /** Finds what to send next. @return how many bytes, from {@link #runFrom} on; 0 if there is nothing */
     int nextRun(int max) {
         if (!lost.isEmpty()) {

@@ -19,7 +19,6 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -89,7 +88,6 @@ public final class RunningDownload {
     private ChunkSet lastRead; // null while readers may want more
     private long nextProgressNanos;
     private Carried carried = Carried.NOTHING; // by links that are not followed any more
-    private long ownerBusyNanos;
     private final Gauges gauges;
 
     private RunningDownload(
@@ -225,11 +223,6 @@ public final class RunningDownload {
         post(new DownloadEvent.Cancel());
     }
 
-    /** How long the owner thread was at work; of interest after the end. */
-    Duration ownerBusy() {
-        return Duration.ofNanos(ownerBusyNanos);
-    }
-
     /** Waits for the end. */
     public DownloadSummary await() throws InterruptedException {
         try {
@@ -278,7 +271,6 @@ public final class RunningDownload {
 
     /** Tells the download what has happened, which leaves the batch empty, and does what it says. */
     private Optional<DownloadEnd> turn(List<Runnable> batch) {
-        long startNanos = clock.nanos();
         batch.forEach(Runnable::run);
         batch.clear();
         if (target instanceof DownloadTarget.OnDemand readers)
@@ -293,7 +285,6 @@ public final class RunningDownload {
             perform(action);
         }
         publishProgress();
-        ownerBusyNanos += clock.nanos() - startNanos;
         return Optional.empty();
     }
 

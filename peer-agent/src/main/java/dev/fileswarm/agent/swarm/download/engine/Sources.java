@@ -316,10 +316,6 @@ final class Sources {
         return trackerTrouble;
     }
 
-    int linkedCount() {
-        return linked.size();
-    }
-
     boolean isDismissed(PeerName name) {
         Candidate candidate = candidates.get(name);
         return candidate != null && candidate.standing == Standing.DISMISSED;
@@ -335,10 +331,6 @@ final class Sources {
     boolean isListed(PeerName name) {
         Candidate candidate = candidates.get(name);
         return candidate != null && candidate.isListed && candidate.source.isHolder();
-    }
-
-    int knownCount() {
-        return candidates.size();
     }
 
     /** The only peer that may be asked was dismissed: why. */

@@ -121,7 +121,11 @@ class OnePassTest extends ScanFixture {
         TreeMetadata into = new TreeMetadata(folder.resolve("push-" + ++pushes));
         Path snapshot = into.folder().resolve("snapshot");
         SnapshotTarget target = new SnapshotTarget(
-                snapshot, into.folder().resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing());
+                snapshot,
+                into.folder().resolve("copied"),
+                SnapshotTarget.Base.NONE,
+                Writeback.trailing(),
+                (_, _) -> {});
         ScanResult result = TreeScanner.scanForPush(
                 source, ScanOptions.DEFAULT, into, latest, withSnapshot ? target : null, HashProgress.NONE);
         latest = into;

@@ -88,7 +88,11 @@ class SnapshotsTest extends ScanFixture {
 
     private Path snapshot(HashProgress progress) throws Exception {
         SnapshotTarget target = new SnapshotTarget(
-                folder.resolve("snapshot"), folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing());
+                folder.resolve("snapshot"),
+                folder.resolve("copied"),
+                SnapshotTarget.Base.NONE,
+                Writeback.trailing(),
+                (_, _) -> {});
         TreeScanner.scanForPush(
                 source, ScanOptions.DEFAULT, new TreeMetadata(folder.resolve("metadata")), null, target, progress);
         return target.root();

@@ -36,7 +36,8 @@ class SourceEvictionTest extends ScanFixture {
     void a_written_snapshot_takes_the_place_of_its_source() throws Exception {
         Path snapshot = folder.resolve("snapshot");
 
-        push(new SnapshotTarget(snapshot, folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing()));
+        push(new SnapshotTarget(
+                snapshot, folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing(), (_, _) -> {}));
 
         assertThat(CachedPages.mebibytesOf(source)).isLessThan(SIZE_BYTES / MIB / 2);
         assertThat(CachedPages.mebibytesOf(snapshot)).isGreaterThan(SIZE_BYTES / MIB / 2);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,9 +54,8 @@ class AttachedConsumersTest extends SubscriberFixture {
     }
 
     private void subscribeAttachable() throws Exception {
-        ben().subscribe(Subscription.of(
-                        APP, into.toString(), StorageOptions.keeping(1), new WorkloadOptions(null, null, null, 60))
-                .asAttachable());
+        ben().subscribe(attachable(Subscription.of(
+                APP, into.toString(), StorageOptions.keeping(1), new WorkloadOptions(null, null, null, 60))));
     }
 
     private void goLive() throws Exception {
@@ -331,7 +331,7 @@ class AttachedConsumersTest extends SubscriberFixture {
 
     @Test
     void a_wildcard_is_attached_by_its_subfolders() throws Exception {
-        ben().subscribe(Subscription.of("anna/*", into.toString()).asAttachable());
+        ben().subscribe(attachable(Subscription.of("anna/*", into.toString())));
         TestConsumer job = start(into.resolve("app"), "job", null);
         rollOut("one");
 

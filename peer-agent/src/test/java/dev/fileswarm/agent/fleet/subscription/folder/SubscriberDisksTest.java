@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -112,11 +113,11 @@ class SubscriberDisksTest extends SubscriberFixture {
         try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10)) {
             subscribe(2, null);
             rollOut("one");
-            ben().subscribe(Subscription.of(APP, into.toString()).asAttachable());
+            ben().subscribe(attachable(Subscription.of(APP, into.toString())));
             rollOut("two");
             SmallDisk.fill(into.resolve("filler"));
 
-            ben().subscribe(Subscription.of(APP + ":v1", into.toString()).asAttachable());
+            ben().subscribe(attachable(Subscription.of(APP + ":v1", into.toString())));
 
             await(State.LIVE, 1);
             agents.stop("ben");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
+import static dev.fileswarm.agent.service.subscription.TestSubscriptions.attachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -70,7 +71,7 @@ class SubscriberMachineTest {
     void a_canary_withdraws_only_before_its_switch_and_a_returning_hook_does_not_undo_that(boolean hasBegun) {
         Event hooked = new Event.ConsumersChanged(
                 new ConsumerView(List.of(new Attachment("web", 1L, true, false)), null, null, null));
-        start(PLAIN.asAttachable(), goal(2, Phase.CANARY));
+        start(attachable(PLAIN), goal(2, Phase.CANARY));
         hear(hooked, new Event.Examined(null));
         if (hasBegun) hear(new Event.Done());
 
@@ -112,7 +113,7 @@ class SubscriberMachineTest {
 
     @Test
     void one_failed_hook_in_a_rollback_sends_no_other_consumer_back() {
-        beginRollback(PLAIN.asAttachable());
+        beginRollback(attachable(PLAIN));
         hear(new Event.ConsumersChanged(new ConsumerView(
                 List.of(new Attachment("survivor", 1L, true, false), new Attachment("dead", 2L, true, true)),
                 null,

@@ -26,7 +26,8 @@ class NamedLinksTest {
         assertThat(transfer.got).isEqualTo(transfer.totalBytes);
         PacketSender sender = transfer.provider.association.sender();
         assertThat(sender.underWayBytes()).isZero();
-        assertThat(transfer.provider.association.sending().isDone()).isTrue();
+        SendBuffer sending = transfer.provider.association.sending();
+        assertThat(sending.room()).as("all is acknowledged").isEqualTo(sending.capacity());
         return transfer.totalBytes * 8e9 / transfer.doneNanos / there.bitsPerSecond;
     }
 
@@ -150,7 +151,7 @@ class NamedLinksTest {
         assertThat(finish(transfer)).isGreaterThan(0.9);
         assertThat(there.overflowed).isZero();
         assertThat(transfer.provider.association.sender().lostPackets()).isZero();
-        assertThat(transfer.provider.association.sender().retransmittedBytes()).isZero();
+        assertThat(transfer.provider.sentStreamBytes).isEqualTo(transfer.totalBytes);
         assertThat(there.queueMillis(0.95, 2 * SECOND)).isLessThan(20);
         assertThat(there.queueMillis(1, 0)).isLessThan(100);
     }

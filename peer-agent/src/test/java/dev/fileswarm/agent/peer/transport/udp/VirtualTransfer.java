@@ -106,6 +106,8 @@ final class VirtualTransfer {
         VirtualMachine machine = VirtualMachine.idle();
         /** Packets of its that did not arrive, but for tries with longer ones and those that nobody acknowledges. */
         long lost;
+        /** Bytes of the stream that it has sent, repeated ones included. */
+        long sentStreamBytes;
 
         private long awaySinceNanos;
         private long backNanos;
@@ -140,6 +142,8 @@ final class VirtualTransfer {
                 boolean arrives = link.send(datagramBytes, () -> other.receive(number, packet));
                 boolean isMtuProbe = datagramBytes > sender.mtu().bytes();
                 if (!arrives && !isMtuProbe && sender.trackedPackets() > tracked) lost++;
+                if (sender.trackedPackets() > tracked)
+                    sentStreamBytes += sender.packets().streamBytes(number);
                 tracked = sender.trackedPackets();
                 if (this == provider) fill();
             }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +13,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Measures a download over loopback from holders in the same process, who have the content in memory, into a part file, and
- * how busy its owner thread is. Arguments: {@code [--mib N] [--holders N] [--chunks N] [--rounds N]}.
+ * Measures a download over loopback from holders in the same process, who have the content in memory, into a part file.
+ * Arguments: {@code [--mib N] [--holders N] [--chunks N] [--rounds N]}.
  */
 final class DownloadThroughput {
     private DownloadThroughput() {}
@@ -45,7 +46,7 @@ final class DownloadThroughput {
 
     private static void fetch(TestContent content, Path folder, LoopbackPeer taker, List<LoopbackPeer> peers)
             throws Exception {
-        try (PartFile part = PartFile.open(folder, "got", content.id())) {
+        try (PartFile part = TestParts.open(folder, "got", content.id())) {
             RunningDownload download = RunningDownload.start(
                     DownloadPlan.whole(content.id(), 1),
                     part,
@@ -58,11 +59,10 @@ final class DownloadThroughput {
             double seconds = summary.duration().toNanos() / 1e9;
             System.out.printf(
                     Locale.ROOT,
-                    "%s: %.0f MiB/s, %.2f s, owner thread busy %.1f %%, %.3f %% duplicate%n",
+                    "%s: %.0f MiB/s, %.2f s, %.3f %% duplicate%n",
                     summary.end(),
                     content.bytes().length / seconds / (1 << 20),
                     seconds,
-                    100 * download.ownerBusy().toNanos() / 1e9 / seconds,
                     100.0 * summary.duplicateBytes() / content.bytes().length);
         }
     }

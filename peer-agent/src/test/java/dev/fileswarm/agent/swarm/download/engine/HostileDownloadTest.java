@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.swarm.download.engine.HostilePeer.Misdeed;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ class HostileDownloadTest {
         try (LoopbackPeer taker = new LoopbackPeer("taker", folder);
                 LoopbackPeer honest = new LoopbackPeer("honest", folder).share(served);
                 HostilePeer mallory = new HostilePeer(misdeed, content);
-                PartFile part = PartFile.open(folder, "got", content.id())) {
+                PartFile part = TestParts.open(folder, "got", content.id())) {
             // Who is to be blamed is alone until then: from the honest one everything may come before the misdeed does.
             List<Source> mallorys = List.of(mallory.source());
             List<Source> both = List.of(mallory.source(), honest.source());

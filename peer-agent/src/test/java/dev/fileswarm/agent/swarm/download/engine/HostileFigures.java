@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.swarm.download.engine.HostilePeer.Misdeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ final class HostileFigures {
         try (LoopbackPeer taker = new LoopbackPeer("taker", own);
                 LoopbackPeer honest = new LoopbackPeer("honest", own).share(served);
                 HostilePeer mallory = misdeed == null ? null : new HostilePeer(misdeed, content);
-                PartFile part = PartFile.open(own, "got", content.id())) {
+                PartFile part = TestParts.open(own, "got", content.id())) {
             List<Source> sources =
                     mallory == null ? List.of(honest.source()) : List.of(mallory.source(), honest.source());
             long startNanos = System.nanoTime();

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.ContentSources;
 import dev.fileswarm.agent.peer.transfer.Membership;
@@ -81,7 +82,7 @@ public final class LoopbackPeer implements AutoCloseable {
                 transport,
                 lanes,
                 PoolListener.NONE,
-                PoolSettings.standard("test"),
+                PoolSettings.standard("test", Compression.AUTO),
                 Clock.system(),
                 timers);
         this.listener = transport.listen(InetAddress.getLoopbackAddress(), port, port, pool::accept);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.TestParts;
 import dev.fileswarm.agent.peer.transfer.LoggedWarnings;
 import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import dev.fileswarm.agent.swarm.library.Provider;
@@ -152,7 +153,7 @@ class RunningDownloadTest {
         peers.add(other);
         Path otherFolder = Files.createDirectory(folder.resolve("other"));
         try (PartFile part = part(content);
-                PartFile otherPart = PartFile.open(otherFolder, "got", content.id())) {
+                PartFile otherPart = TestParts.open(otherFolder, "got", content.id())) {
             RunningDownload first = startMember(taker, part, even, other);
             RunningDownload second = startMember(other, otherPart, odd, taker);
 
@@ -442,7 +443,7 @@ class RunningDownloadTest {
     }
 
     private PartFile part(TestContent content) throws IOException {
-        return PartFile.open(folder, "got", content.id());
+        return TestParts.open(folder, "got", content.id());
     }
 
     private DownloadSummary fetch(TestContent content, DownloadTarget target) throws Exception {

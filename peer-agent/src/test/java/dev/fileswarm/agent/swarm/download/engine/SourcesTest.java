@@ -280,9 +280,10 @@ class SourcesTest {
                     page * SECOND);
             dialled(sources, page * SECOND).forEach(sources::linked);
         }
-        assertThat(sources.linkedCount()).isEqualTo(Sources.MAX_LINKED);
+        assertThat(sources.linkedNames()).hasSize(Sources.MAX_LINKED);
         assertThat(sources.wantsRoom(100 * SECOND)).isTrue();
-        assertThat(sources.knownCount()).isLessThan(600);
+        assertThat(IntStream.range(0, 30 * 50).filter(i -> sources.isKnown(new PeerName("peer" + i))))
+                .hasSizeLessThan(600);
     }
 
     @Test

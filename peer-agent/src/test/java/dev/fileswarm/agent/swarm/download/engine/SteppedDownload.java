@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.selection.SiteView;
 import dev.fileswarm.agent.peer.transfer.Follower;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
+import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
@@ -127,7 +128,7 @@ public final class SteppedDownload {
         }
         Link link = new Link(name, remote);
         links.put(name, link);
-        remote.follow(plan.content(), link);
+        remote.follow(plan.content(), link, TransportChoice.AUTO);
     }
 
     public void unreachable(PeerName name, DialFailedException.Kind kind, String why) {
