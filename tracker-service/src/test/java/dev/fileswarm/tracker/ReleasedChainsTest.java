@@ -41,7 +41,7 @@ class ReleasedChainsTest {
     @BeforeParameterizedClassInvocation
     static void start(ReleasedTracker release, @TempDir Path folder) throws IOException, GeneralSecurityException {
         FileSystemUtils.copyRecursively(release.fixture("tracker"), folder);
-        store = EmbeddedStore.open(DataFolder.open(folder).store());
+        store = EmbeddedStore.open(DataFolder.open(folder).store(), 0);
         tracker = release.startOn(store.connectionString() + "/" + MongoUri.DEFAULT_DATABASE);
         mona = TestPeer.withKeys(tracker.api(), "mona", release.keys("mona/home/key"));
         mona.signIn(0, 0).is(201);

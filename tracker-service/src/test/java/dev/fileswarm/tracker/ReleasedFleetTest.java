@@ -55,7 +55,7 @@ class ReleasedFleetTest {
     @BeforeParameterizedClassInvocation
     static void start(ReleasedTracker release, @TempDir Path folder) throws IOException {
         FileSystemUtils.copyRecursively(release.fixture("tracker"), folder);
-        store = EmbeddedStore.open(DataFolder.open(folder).store());
+        store = EmbeddedStore.open(DataFolder.open(folder).store(), 0);
         tracker = release.startOn(store.connectionString() + "/" + MongoUri.DEFAULT_DATABASE);
         operator = tracker.api().as(tracker.operatorToken());
     }

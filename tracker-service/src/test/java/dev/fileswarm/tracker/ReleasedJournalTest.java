@@ -34,7 +34,7 @@ class ReleasedJournalTest {
     @BeforeEach
     void openCopyOfReleasedFolder(@TempDir Path folder) throws IOException {
         FileSystemUtils.copyRecursively(release.fixture("tracker"), folder);
-        store = EmbeddedStore.open(DataFolder.open(folder).store());
+        store = EmbeddedStore.open(DataFolder.open(folder).store(), 0);
     }
 
     @AfterEach

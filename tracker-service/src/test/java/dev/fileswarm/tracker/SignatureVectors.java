@@ -23,7 +23,12 @@ public final class SignatureVectors {
             Instant.EPOCH,
             Instant.EPOCH,
             List.of(),
-            null);
+            null,
+            List.of(),
+            false,
+            null,
+            false,
+            List.of());
 
     private SignatureVectors() {}
 

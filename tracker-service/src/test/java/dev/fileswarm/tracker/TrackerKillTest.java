@@ -52,7 +52,7 @@ class TrackerKillTest {
         try (InProcessTracker tracker = InProcessTracker.start(folder)) {
             tracker.api().post("/api/v1/peers", Api.body("name", "leaving")).is(201);
         }
-        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"));
+        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"), 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             client.getDatabase(MongoUri.DEFAULT_DATABASE)
                     .getCollection("peers")
@@ -66,7 +66,7 @@ class TrackerKillTest {
 
     @Test
     void a_tracker_whose_journal_is_damaged_says_where_and_leaves_it_alone() throws Exception {
-        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"));
+        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"), 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             MongoCollection<Document> peers =
                     client.getDatabase(MongoUri.DEFAULT_DATABASE).getCollection("peers");

@@ -41,7 +41,6 @@ final class Journal implements Effect.Sink {
     private long recordedPosition;
     private long syncedPosition;
     private Mark mark;
-    private long syncs;
     private List<Waiter> waiters = new ArrayList<>();
     private Replacement replacement;
     private IOException failure;
@@ -180,15 +179,6 @@ final class Journal implements Effect.Sink {
         }
     }
 
-    long syncs() {
-        lock.lock();
-        try {
-            return syncs;
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Makes durable what has gathered, and ends the thread. */
     void close() {
         lock.lock();
@@ -270,7 +260,6 @@ final class Journal implements Effect.Sink {
         try {
             syncedPosition = position;
             mark = new Mark(file.bytes(), file.lastSequence());
-            syncs++;
             if (replaced) {
                 replacement = null;
             }

@@ -31,30 +31,6 @@ public record PeerInfo(
         String site,
         boolean inGrace,
         List<KeyChange> keyChanges) {
-    /** A permanent member without groups. */
-    public PeerInfo(
-            PeerName name,
-            String key,
-            boolean online,
-            Instant registeredAt,
-            Instant lastSeenAt,
-            List<PeerAddress> addresses,
-            String agentVersion) {
-        this(
-                name,
-                key,
-                online,
-                registeredAt,
-                lastSeenAt,
-                addresses,
-                agentVersion,
-                List.of(),
-                false,
-                null,
-                false,
-                List.of());
-    }
-
     /** Whether it is ephemeral, and offline beyond its grace. Lists leave such a member out, and no rollout waits for it. */
     public boolean vanished() {
         return ephemeral && !online && !inGrace;

@@ -58,10 +58,6 @@ public final class ChunkMap {
         return chunkCount;
     }
 
-    public boolean has(int index) {
-        return (bits[index >> 3] & (0x80 >> (index & 7))) != 0;
-    }
-
     /** How many chunks are held. */
     public int held() {
         int held = 0;

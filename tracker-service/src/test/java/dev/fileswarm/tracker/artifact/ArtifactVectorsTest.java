@@ -54,7 +54,18 @@ class ArtifactVectorsTest {
                 new PeerName(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
-                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
+                id.owner(),
+                request.remove("ownerKey").asString(),
+                true,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                List.of(),
+                null,
+                List.of(),
+                false,
+                null,
+                false,
+                List.of());
         VersionDocument version = Api.JSON
                 .treeToValue(request.set("tag", tag), PublishRequest.class)
                 .check(id, "member")
@@ -82,7 +93,18 @@ class ArtifactVectorsTest {
                 new PeerName(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
-                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
+                id.owner(),
+                request.remove("ownerKey").asString(),
+                true,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                List.of(),
+                null,
+                List.of(),
+                false,
+                null,
+                false,
+                List.of());
         WritersDocument list =
                 Api.JSON.treeToValue(request, WritersRequest.class).toDocument(id, "member");
 

@@ -186,7 +186,7 @@ class CompactionTest {
 
     @Test
     void everything_but_the_past_survives_a_compaction() throws Exception {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             var database = client.getDatabase("fileswarm");
             database.createCollection("empty");
@@ -208,7 +208,7 @@ class CompactionTest {
             database.getCollection("things").insertOne(new Document("_id", 5).append("a", 5));
             store.compactor().compact();
         }
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             var database = client.getDatabase("fileswarm");
             assertThat(database.listCollectionNames()).containsExactlyInAnyOrder("empty", "things");

@@ -75,12 +75,12 @@ class EmbeddedStoreTest {
         Consumer<MongoDatabase> check =
                 database -> assertThat(database.getCollection("things").countDocuments(new Document("_id", id)))
                         .isOne();
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString() + "/?uuidRepresentation=standard")) {
             client.getDatabase("fileswarm").getCollection("things").insertOne(new Document("_id", id));
             check.accept(client.getDatabase("fileswarm"));
         }
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString() + "/?uuidRepresentation=standard")) {
             check.accept(client.getDatabase("fileswarm"));
         }
@@ -258,7 +258,7 @@ class EmbeddedStoreTest {
     void callers_of_find_one_and_update_never_see_each_others_result() throws Exception {
         int callers = 16;
         int rounds = 50;
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString());
                 var pool = Executors.newVirtualThreadPerTaskExecutor()) {
             MongoCollection<Document> counters = client.getDatabase("fileswarm").getCollection("counters");
@@ -288,31 +288,31 @@ class EmbeddedStoreTest {
 
     @Test
     void a_second_process_or_store_is_refused_the_folder() {
-        try (EmbeddedStore first = EmbeddedStore.open(folder)) {
+        try (EmbeddedStore first = EmbeddedStore.open(folder, 0)) {
             assertThat(first.connectionString()).contains("@127.0.0.1:");
-            assertThatThrownBy(() -> EmbeddedStore.open(folder))
+            assertThatThrownBy(() -> EmbeddedStore.open(folder, 0))
                     .isInstanceOf(EmbeddedStoreException.class)
                     .hasMessageContaining("in use by another process")
                     .hasMessageContaining("fileswarm store");
         }
-        EmbeddedStore.open(folder).close();
+        EmbeddedStore.open(folder, 0).close();
     }
 
     @Test
     void a_port_in_use_is_named() {
-        try (EmbeddedStore first = EmbeddedStore.open(folder.resolve("one"))) {
+        try (EmbeddedStore first = EmbeddedStore.open(folder.resolve("one"), 0)) {
             int port = Integer.parseInt(first.connectionString().replaceAll(".*:", ""));
             assertThatThrownBy(() -> EmbeddedStore.open(folder.resolve("two"), port))
                     .isInstanceOf(EmbeddedStoreException.class)
                     .hasMessageContaining("port " + port);
         }
-        EmbeddedStore.open(folder.resolve("two")).close();
+        EmbeddedStore.open(folder.resolve("two"), 0).close();
     }
 
     @Test
     @Needs(Needs.Ability.POSIX_FILES)
     void its_files_are_for_the_owner_alone() throws Exception {
-        EmbeddedStore.open(folder).close();
+        EmbeddedStore.open(folder, 0).close();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("store.journal"))))
                 .isEqualTo("rw-------");
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,7 @@ class GroupCommitTest {
 
     /** A disk whose syncs can be held back, or fail. */
     private static final class GatedDisk extends Disk {
+        private final AtomicLong syncs = new AtomicLong();
         private volatile CountDownLatch gate = new CountDownLatch(0);
         private volatile boolean broken;
 
@@ -56,6 +58,7 @@ class GroupCommitTest {
                 throw new IOException("No space left on device");
             }
             super.sync(file);
+            syncs.incrementAndGet();
         }
     }
 
@@ -90,7 +93,7 @@ class GroupCommitTest {
     void concurrent_writers_share_a_sync() throws Exception {
         withStore((store, things, pool) -> {
             long recordedBefore = store.journal().recordedPosition();
-            long syncsBefore = store.journal().syncs();
+            long syncsBefore = disk.syncs.get();
             disk.holdSyncs();
             List<Future<?>> writers = writers(pool, things);
             await().until(() -> store.journal().recordedPosition() == recordedBefore + WRITERS);
@@ -100,7 +103,7 @@ class GroupCommitTest {
                 writer.get();
             }
             // One sync was held back with what had come by then, the next one had all the others.
-            assertThat(store.journal().syncs() - syncsBefore).isBetween(1L, 2L);
+            assertThat(disk.syncs.get() - syncsBefore).isBetween(1L, 2L);
         });
     }
 

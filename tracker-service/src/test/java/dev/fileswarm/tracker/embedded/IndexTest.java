@@ -68,7 +68,7 @@ class IndexTest {
 
     private void compareAnswers(long seed) {
         Random random = new Random(seed);
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             var indexed = client.getDatabase("fileswarm").getCollection("indexed");
             var plain = client.getDatabase("fileswarm").getCollection("plain");

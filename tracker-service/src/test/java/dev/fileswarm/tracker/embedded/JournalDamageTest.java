@@ -191,7 +191,7 @@ class JournalDamageTest {
         bytes[at] ^= 1;
         Files.write(path, bytes);
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThatThrownBy(() -> EmbeddedStore.open(folder))
+            assertThatThrownBy(() -> EmbeddedStore.open(folder, 0))
                     .isInstanceOf(EmbeddedStoreException.class)
                     .hasMessageContaining("damaged at byte");
             assertThat(Files.readAllBytes(path)).isEqualTo(bytes);

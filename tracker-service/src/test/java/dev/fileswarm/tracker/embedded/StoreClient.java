@@ -11,7 +11,7 @@ final class StoreClient {
     private StoreClient() {}
 
     static void inStore(Path folder, Consumer<MongoDatabase> action) {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             action.accept(client.getDatabase("fileswarm"));
         }

@@ -24,7 +24,7 @@ class StoreRunnerTest {
 
     @Test
     void a_client_without_the_secret_can_neither_read_nor_write() {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient owner = MongoClients.create(store.connectionString());
                 MongoClient anonymous =
                         MongoClients.create(store.connectionString().replaceFirst("//.*@", "//"));
@@ -43,10 +43,10 @@ class StoreRunnerTest {
     void the_secret_is_in_a_private_file_and_outlasts_a_restart() throws IOException {
         Path file = folder.resolve("store.uri");
         String first;
-        try (EmbeddedStore store = EmbeddedStore.open(folder)) {
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0)) {
             first = store.connectionString();
         }
-        try (EmbeddedStore store = EmbeddedStore.open(folder)) {
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0)) {
             assertThat(file).content().isEqualToIgnoringNewLines(store.connectionString());
             assertThat(URI.create(store.connectionString()).getUserInfo())
                     .isEqualTo(URI.create(first).getUserInfo());

@@ -17,7 +17,19 @@ class EventStreamTest {
     private static final List<Outgoing> SOME = List.of(new Outgoing.Mail("m", "c"));
 
     private final EventStream stream = new EventStream(
-            new PeerInfo(new PeerName("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
+            new PeerInfo(
+                    new PeerName("ann"),
+                    null,
+                    true,
+                    Instant.EPOCH,
+                    Instant.EPOCH,
+                    List.of(),
+                    null,
+                    List.of(),
+                    false,
+                    null,
+                    false,
+                    List.of()),
             new CallerSession("s"),
             Set.of(Topic.MESSAGES),
             Watchlist.EMPTY,

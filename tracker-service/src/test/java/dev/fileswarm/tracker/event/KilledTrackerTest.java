@@ -39,7 +39,7 @@ class KilledTrackerTest {
     @Test
     @Timeout(300)
     void two_trackers_on_one_store_tell_everybody_everything_though_one_of_them_is_killed() throws Exception {
-        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"));
+        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"), 0);
                 ExecutorService starting = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<RunningTracker> first = starting.submit(() -> tracker("one", store));
             Future<RunningTracker> second = starting.submit(() -> tracker("two", store));

@@ -24,7 +24,19 @@ class StreamsTest {
     void a_full_tracker_takes_whoever_comes_back_for_a_stream_that_it_still_has() {
         streams.refuseTooMany(OWN);
         streams.add(new EventStream(
-                new PeerInfo(new PeerName("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
+                new PeerInfo(
+                        new PeerName("ann"),
+                        null,
+                        true,
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        List.of(),
+                        null,
+                        List.of(),
+                        false,
+                        null,
+                        false,
+                        List.of()),
                 OWN,
                 Set.of(),
                 Watchlist.EMPTY,

@@ -60,7 +60,7 @@ class MigrationsTest {
     private MongoDatabase store;
 
     String newStore() {
-        return closedAfterwards(EmbeddedStore.open(folder)).connectionString() + "/fileswarm";
+        return closedAfterwards(EmbeddedStore.open(folder, 0)).connectionString() + "/fileswarm";
     }
 
     <T extends AutoCloseable> T closedAfterwards(T resource) {

@@ -18,7 +18,7 @@ class BansVersionTest {
 
     @Test
     void a_slow_poll_does_not_undo_a_change(@TempDir Path folder) throws InterruptedException {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             BansVersion version = new BansVersion(withHook(client));
             version.change();

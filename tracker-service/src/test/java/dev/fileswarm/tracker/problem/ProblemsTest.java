@@ -225,7 +225,7 @@ class ProblemsTest {
     @Test
     @Tag("slow")
     void a_store_that_is_away_is_said_to_be_and_the_tracker_is_not_ready(@TempDir Path folder) {
-        EmbeddedStore store = EmbeddedStore.open(folder);
+        EmbeddedStore store = EmbeddedStore.open(folder, 0);
         String uri = store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=3000";
         try (TestTracker lonely = TestTracker.startOn(uri, Map.of())) {
             store.close();

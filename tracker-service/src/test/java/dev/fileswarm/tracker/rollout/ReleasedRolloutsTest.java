@@ -16,7 +16,7 @@ class ReleasedRolloutsTest {
     @Releases(from = ReleasedTracker.SECOND)
     void the_sweeper_leaves_released_rollouts_as_they_are_and_a_halted_one_halted(
             ReleasedTracker release, @TempDir Path folder) throws IOException {
-        try (EmbeddedStore store = EmbeddedStore.open(folder)) {
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0)) {
             String uri = store.connectionString() + "/fileswarm";
             release.restoreInto(uri);
             try (TestTracker tracker = release.startOn(uri)) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreGaugesTest {
     @Test
     void a_scrape_does_not_wait_for_a_store_that_is_down(@TempDir Path folder) {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 Relay network = Relay.to(List.of(new InetSocketAddress(
                         InetAddress.getLoopbackAddress(),
                         URI.create(store.connectionString()).getPort())));

@@ -29,7 +29,7 @@ class PresenceAfterOutageTest {
 
     @Test
     void only_a_peer_that_stays_silent_for_a_lease_after_the_outage_is_reported_offline(@TempDir Path folder) {
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 Relay network = Relay.to(List.of(addressOf(store)));
                 TestTracker tracker = trackerBehind(network, store)) {
             TestPeer alive = TestPeer.registered(tracker.api(), ALIVE.value());

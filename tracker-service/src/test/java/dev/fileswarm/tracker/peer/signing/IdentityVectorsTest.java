@@ -48,7 +48,7 @@ class IdentityVectorsTest {
         byte[] privateKey = KeyFactory.getInstance("Ed25519")
                 .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, bytes("/cluster/privateKey")))
                 .getEncoded();
-        try (EmbeddedStore store = EmbeddedStore.open(folder);
+        try (EmbeddedStore store = EmbeddedStore.open(folder, 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             MongoTemplate mongo = new MongoTemplate(client, "fileswarm");
             mongo.insert(new ClusterDocument(

@@ -130,7 +130,7 @@ class BackupsTest extends BackupFixture {
     @Test
     void a_backup_of_a_database_needs_the_folder_with_the_trackers_keys() throws IOException {
         byte[] before = Files.readAllBytes(file);
-        try (EmbeddedStore database = EmbeddedStore.open(folder.resolve("database"))) {
+        try (EmbeddedStore database = EmbeddedStore.open(folder.resolve("database"), 0)) {
             String uri = "--mongodb=" + database.connectionString();
             backups("moved", uri).restore(file);
 
@@ -197,7 +197,7 @@ class BackupsTest extends BackupFixture {
 
     @Test
     void adding_a_database_is_refused_until_the_cluster_has_moved_there() {
-        try (EmbeddedStore database = EmbeddedStore.open(folder.resolve("database"))) {
+        try (EmbeddedStore database = EmbeddedStore.open(folder.resolve("database"), 0)) {
             String uri = "--mongodb=" + database.connectionString();
             assertThatThrownBy(() -> open("old", uri)).hasMessageContainingAll("--backup FILE", "--restore FILE");
             inStore(

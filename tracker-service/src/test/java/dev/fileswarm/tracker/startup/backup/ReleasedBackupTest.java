@@ -57,7 +57,7 @@ class ReleasedBackupTest {
                 .isPresent()
                 .isEqualTo(LastStart.in(released).cluster());
         assertKeyFitsCertificate(data);
-        try (EmbeddedStore store = EmbeddedStore.open(data.store());
+        try (EmbeddedStore store = EmbeddedStore.open(data.store(), 0);
                 MongoClient client = MongoClients.create(store.connectionString())) {
             MongoDatabase database = client.getDatabase(MongoUri.DEFAULT_DATABASE);
             release.collections().forEach((name, dump) -> {
@@ -78,7 +78,7 @@ class ReleasedBackupTest {
     @Releases(from = ReleasedTracker.FIFTH)
     void the_restored_tracker_responds_as_the_release_did_and_takes_only_the_new_key(ReleasedTracker release)
             throws IOException, GeneralSecurityException {
-        try (EmbeddedStore store = EmbeddedStore.open(restore(release).store());
+        try (EmbeddedStore store = EmbeddedStore.open(restore(release).store(), 0);
                 TestTracker tracker = release.startOn(store.connectionString() + "/" + MongoUri.DEFAULT_DATABASE)) {
             release.assertRespondsAsReleased(tracker);
 
