@@ -9,7 +9,7 @@ import java.util.UUID;
 
 /** A database of its own on the {@link GivenServer}. It is dropped in the end. */
 public record GivenStore(String uri) implements AutoCloseable {
-    /** Names a MongoDB (or FerretDB) to repeat the store's tests on. */
+    /** Names a MongoDB to repeat the store's tests on. */
     public static final String VARIABLE = "FILESWARM_TEST_MONGODB_URI";
 
     public static GivenStore fresh() {

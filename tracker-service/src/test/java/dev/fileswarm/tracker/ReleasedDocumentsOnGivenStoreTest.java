@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Today's tracker starts on a MongoDB or FerretDB that holds the documents and indexes of each released tracker. */
+/** Today's tracker starts on a MongoDB that holds the documents and indexes of each released tracker. */
 @OnGivenStore
 class ReleasedDocumentsOnGivenStoreTest {
     @ParameterizedTest

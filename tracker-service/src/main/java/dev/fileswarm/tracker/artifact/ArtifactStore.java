@@ -77,10 +77,7 @@ class ArtifactStore implements StoreIndexes {
                             .map(word -> where("words").regex("^" + word))
                             .toList()));
         }
-        // Without a lower bound FerretDB sorts the whole collection; with one it may ignore the filter's index.
-        if (after != null || filter.equals(new Filter(List.of(), null, null))) {
-            query.addCriteria(where("id").gt(after == null ? "" : after));
-        }
+        if (after != null) query.addCriteria(where("id").gt(after));
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), ArtifactDocument.class);
     }
 

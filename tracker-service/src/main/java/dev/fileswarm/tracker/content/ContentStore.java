@@ -58,12 +58,9 @@ class ContentStore {
 
     private void upsertAll(Collection<String> ids) {
         BulkOperations all = mongo.bulkOps(BulkOperations.BulkMode.UNORDERED, ContentDocument.class);
-        // All writers in the same order: two that wait for each other would cost one of them its answer.
-        ids.stream()
-                .sorted()
-                .forEach(id -> all.upsert(
-                        Query.query(where("_id").is(id)),
-                        new Update().set("touched", ThreadLocalRandom.current().nextLong())));
+        ids.forEach(id -> all.upsert(
+                Query.query(where("_id").is(id)),
+                new Update().set("touched", ThreadLocalRandom.current().nextLong())));
         all.execute();
     }
 

@@ -32,9 +32,4 @@ record OfferFilter(
                 && (minSizeBytes == null || minSizeBytes <= offer.sizeBytes())
                 && (maxSizeBytes == null || maxSizeBytes >= offer.sizeBytes());
     }
-
-    /** Nothing that an index could find the offers by. */
-    boolean choosesLittle() {
-        return words.isEmpty() && name == null && owner == null;
-    }
 }

@@ -72,10 +72,7 @@ class OfferStore implements StoreIndexes {
     /** In the order of their ids, behind {@code after}, which may be null. */
     List<OfferDocument> page(List<Criteria> words, OfferFilter filter, String after, int count) {
         Query query = query(words, filter);
-        // Without a beginning, FerretDB sorts the whole collection for a page; where words or equal values choose,
-        // it must not be tempted to go by the ids.
-        if (after != null || filter.choosesLittle())
-            query.addCriteria(where("id").gt(after == null ? "" : after));
+        if (after != null) query.addCriteria(where("id").gt(after));
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), OfferDocument.class);
     }
 

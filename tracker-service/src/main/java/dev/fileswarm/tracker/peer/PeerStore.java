@@ -94,8 +94,7 @@ public class PeerStore implements StoreIndexes {
     /** By name; {@code after} may be null. One more than a page shows, where there are as many. */
     public List<PeerDocument> list(PeerFilter filter, String after, int count, Instant now) {
         List<Criteria> all = new ArrayList<>();
-        // Without a beginning, FerretDB sorts the whole collection for a page.
-        all.add(where("id").gt(after == null ? "" : after));
+        if (after != null) all.add(where("id").gt(after));
         if (filter.online() != null) all.add(filter.online() ? online(filter, now) : offline(filter, now));
         if (!Boolean.TRUE.equals(filter.online())) all.add(notVanished(now));
         if (filter.seenSince() != null) {

@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,20 +74,8 @@ class Renewals {
     /** What was noted, by the peer's id. */
     private record Delayed(Map<String, NotedRenewals.Noted> some) implements Write {}
 
-    /** Both kinds take turns, as two writes for the same peers could wait for each other. */
+    /** Both kinds take turns, as two writes for the same peers would conflict, and the store would repeat one. */
     private sealed interface Write {}
-
-    /** Writes that go together come in the order of the ids, so that no two trackers' wait for each other. */
-    private record Change(String id, UpdateOneModel<Document> model) {
-        static Change of(String id, Bson update) {
-            return new Change(id, new UpdateOneModel<>(present(Filters.eq("_id", id)), update));
-        }
-
-        static Change of(String id, Bson also, Bson update) {
-            Bson which = Filters.and(Filters.eq("_id", id), also);
-            return new Change(id, new UpdateOneModel<>(present(which), update));
-        }
-    }
 
     /**
      * Renews a lease, and moves the newest announcement forward, never back. Where the lease lasts for long enough, it is written
@@ -123,7 +110,7 @@ class Renewals {
 
     private void writeDelayed(Map<String, NotedRenewals.Noted> some) {
         try {
-            writeInOrder(some.values().stream().map(Renewals::change).toList());
+            writeAll(some.values().stream().map(Renewals::change).toList());
             noted.written(some);
         } catch (RuntimeException e) {
             LOG.debug("Lease renewals could not be saved, and will be saved with the next batch", e);
@@ -131,22 +118,18 @@ class Renewals {
     }
 
     /** Of a peer that signed out or was removed since, and so has another lease, nothing is written. */
-    private static Change change(NotedRenewals.Noted one) {
+    private static UpdateOneModel<Document> change(NotedRenewals.Noted one) {
         Bson same = Filters.and(
                 Filters.eq("registeredAt", one.peer().registeredAt()),
                 Filters.eq("key", one.peer().key()),
                 Filters.gte("leaseUntil", one.peer().leaseUntil()));
         String id = one.peer().id();
         return one.announced() == null
-                ? Change.of(id, same, lease(one.at()))
-                : Change.of(id, Filters.and(same, behind(one.announced())), announced(one.at(), one.announced()));
+                ? update(id, same, lease(one.at()))
+                : update(id, Filters.and(same, behind(one.announced())), announced(one.at(), one.announced()));
     }
 
-    private void writeInOrder(List<Change> changes) {
-        List<UpdateOneModel<Document>> ones = changes.stream()
-                .sorted(Comparator.comparing(Change::id))
-                .map(Change::model)
-                .toList();
+    private void writeAll(List<UpdateOneModel<Document>> ones) {
         for (int from = 0; from < ones.size(); from += MOST) {
             List<UpdateOneModel<Document>> next = ones.subList(from, Math.min(ones.size(), from + MOST));
             mongo.execute(PeerDocument.class, peers -> peers.bulkWrite(next, new BulkWriteOptions().ordered(false)));
@@ -177,7 +160,7 @@ class Renewals {
         Instant now = clock.instant();
         Map<String, Announced> announced = new LinkedHashMap<>();
         Set<String> asBefore = new HashSet<>();
-        List<Change> ones = new ArrayList<>();
+        List<UpdateOneModel<Document>> ones = new ArrayList<>();
         for (Renewal renewal : some) {
             PeerDocument peer = renewal.peer();
             Stream.of(renewal.announced(), noted.newest(peer))
@@ -187,17 +170,24 @@ class Renewals {
             else {
                 // Seldom, so it may be a write of its own.
                 Bson host = Updates.set(renewal.host().field(), renewal.host().text());
-                ones.add(Change.of(peer.id(), Updates.combine(lease(now), host)));
+                ones.add(update(peer.id(), Updates.combine(lease(now), host)));
             }
         }
         announced.forEach((id, newest) -> {
-            ones.add(Change.of(id, behind(newest), announced(now, newest)));
+            ones.add(update(id, behind(newest), announced(now, newest)));
             asBefore.remove(id);
         });
-        // One by one, although all are alike: one change of many would go through them in an order of the store's own.
-        asBefore.forEach(id -> ones.add(Change.of(id, lease(now))));
-        writeInOrder(ones);
+        asBefore.forEach(id -> ones.add(update(id, lease(now))));
+        writeAll(ones);
         some.forEach(renewal -> memory.changed(renewal.peer().peerName()));
+    }
+
+    private static UpdateOneModel<Document> update(String id, Bson update) {
+        return new UpdateOneModel<>(present(Filters.eq("_id", id)), update);
+    }
+
+    private static UpdateOneModel<Document> update(String id, Bson also, Bson update) {
+        return new UpdateOneModel<>(present(Filters.and(Filters.eq("_id", id), also)), update);
     }
 
     private static Bson present(Bson which) {

@@ -184,8 +184,8 @@ public class Tokens implements StoreIndexes {
     }
 
     public void endAll(PeerName name, List<String> ids) {
-        if (ids.isEmpty()) memory.changed(name);
-        else endWhere(name, where("_id").in(ids)); // for none, DocumentDB would look through all
+        if (ids.isEmpty()) memory.changed(name); // saves a write
+        else endWhere(name, where("_id").in(ids));
     }
 
     private void endWhere(PeerName name, Criteria which) {

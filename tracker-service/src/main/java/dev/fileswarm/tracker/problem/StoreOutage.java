@@ -15,10 +15,7 @@ import org.springframework.dao.TransientDataAccessException;
 
 /** Tells what will go by itself, once the store is well again, from what is a fault of the tracker. */
 final class StoreOutage {
-    /**
-     * What servers answer that are there, but not well. FerretDB's InternalError is what it says while the PostgreSQL behind
-     * it is away, or had to give one of two writers up.
-     */
+    /** The codes of a server that answers, but is not well. An InternalError is the fault of the store, not of the request. */
     private static final Set<Integer> CODES = Set.of(
             1, // InternalError
             6, // HostUnreachable

@@ -13,7 +13,6 @@ import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -99,11 +98,9 @@ class ReportStore implements StoreIndexes, ReportedNumbers {
         return mongo.findDistinct(new Query(), "member", REPORTS, String.class);
     }
 
-    /** Writes in id order, because concurrent bulk writes can otherwise deadlock on FerretDB. */
     void saveAll(Collection<ReportDocument> reports) {
         if (reports.isEmpty()) return;
         List<ReplaceOneModel<Document>> writes = reports.stream()
-                .sorted(Comparator.comparing(ReportDocument::id))
                 .map(one -> new ReplaceOneModel<>(
                         Filters.eq("_id", one.id()), one.toBson(), new ReplaceOptions().upsert(true)))
                 .toList();

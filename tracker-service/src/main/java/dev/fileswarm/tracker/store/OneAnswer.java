@@ -4,8 +4,8 @@ import com.mongodb.client.FindIterable;
 import org.springframework.data.mongodb.core.query.Query;
 
 /**
- * Pages that come whole with the store's first answer, which has 101 documents unless it is told another number. For the rest
- * of a sorted page, DocumentDB copies all that matches, and FerretDB takes a connection for it alone.
+ * Pages that come whole with the store's first answer, which has 101 documents unless it is told another number. The rest
+ * would cost a second round trip.
  */
 public final class OneAnswer {
     private OneAnswer() {}

@@ -4,7 +4,7 @@ import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
 import java.util.Map;
 
-/** The same tests on MongoDB or FerretDB. */
+/** The same tests on MongoDB. */
 @OnGivenStore
 class SuccessionsOnGivenStoreTest extends SuccessionsTest {
     @Override

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The same on a MongoDB, or whatever speaks like one. */
+/** The same on a MongoDB. */
 @OnGivenStore
 class ContentsOnGivenStoreTest extends ContentsTest {
     @Override

@@ -5,7 +5,7 @@ import dev.fileswarm.tracker.TestTracker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The same on a MongoDB, or whatever speaks like one. */
+/** The same on a MongoDB. */
 @OnGivenStore
 class OffersOnGivenStoreTest extends OffersTest {
     @Override

@@ -4,7 +4,7 @@ import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
 import java.util.Map;
 
-/** The same on a MongoDB or FerretDB, where one is given. */
+/** The same on a MongoDB, where one is given. */
 @OnGivenStore
 class FeedOnGivenStoreTest extends FeedTest {
     @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Two trackers that write the same peers' leases at the same time, on an engine that locks what it writes. */
+/** Two trackers that write the same peers' leases at the same time, on MongoDB, where such writes conflict. */
 @OnGivenStore
 class RenewalsOnGivenStoreTest {
     private static final int PEERS = 60;

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The same tests on MongoDB or FerretDB. */
+/** The same tests on MongoDB. */
 @OnGivenStore
 class BatchesOnGivenStoreTest extends BatchesTest {
     private static TestTracker sibling;

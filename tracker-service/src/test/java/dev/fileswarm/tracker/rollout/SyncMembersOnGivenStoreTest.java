@@ -3,7 +3,7 @@ package dev.fileswarm.tracker.rollout;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
 
-/** The same tests on MongoDB or FerretDB. */
+/** The same tests on MongoDB. */
 @OnGivenStore
 class SyncMembersOnGivenStoreTest extends SyncMembersTest {
     @Override

@@ -6,10 +6,7 @@ import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
-/**
- * What an engine says that it would do for a query: MongoDB in stages of its own, DocumentDB (behind FerretDB) in
- * PostgreSQL's nodes.
- */
+/** The stages by which a store says that it would answer a query. */
 record Plan(List<String> indexes, List<String> scans, List<String> sorts) {
     static Plan of(BsonDocument explained) {
         Plan plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -32,7 +29,6 @@ record Plan(List<String> indexes, List<String> scans, List<String> sorts) {
             case BsonArray list -> list.forEach(this::look);
             case BsonDocument document -> {
                 judgeStage(document);
-                judgeNode(document);
                 document.forEach((name, inner) -> {
                     if (!name.equals("rejectedPlans") && !name.equals("command")) look(inner);
                 });
@@ -47,21 +43,6 @@ record Plan(List<String> indexes, List<String> scans, List<String> sorts) {
             case "SORT" -> sorts.add("a sort of all that is found");
             case "IDHACK", "EXPRESS_IXSCAN", "EXPRESS_DELETE", "EXPRESS_UPDATE" -> indexes.add("_id_");
             case "IXSCAN", "COUNT_SCAN", "DISTINCT_SCAN" -> indexes.add(text(document, "indexName"));
-            default -> {}
-        }
-    }
-
-    private void judgeNode(BsonDocument document) {
-        switch (text(document, "Node Type")) {
-            case "Seq Scan" -> scans.add("a look through the collection");
-            case "Sort", "Incremental Sort" -> sorts.add("a sort of all that is found");
-            case "Index Scan", "Index Only Scan", "Bitmap Index Scan" -> {
-                String index = text(document, "Index Name");
-                // By nothing but the number of the collection, it is a look through all of it.
-                if (index.equals("_id_") && !text(document, "Index Cond").contains("object_id"))
-                    scans.add("a look through the index of ids");
-                else indexes.add(index);
-            }
             default -> {}
         }
     }

@@ -2,7 +2,6 @@ package dev.fileswarm.tracker.store;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.mongodb.core.MongoTemplate;
 
-/** The same on a MongoDB, or whatever speaks like one; and in which order an engine finds what is many. */
+/** The same on MongoDB; and in which order it finds what is many. */
 @OnGivenStore
 class QueriesOnGivenStoreTest extends QueriesTest {
     /** Want all that there is, or are asked so seldom that writing an index all the time would cost more. */
@@ -47,7 +46,6 @@ class QueriesOnGivenStoreTest extends QueriesTest {
 
     private static final int MANY = 3_000;
     private static final int AT_A_TIME = 1_000;
-    private static final int MOST_SECONDS = 180;
 
     @Override
     TestTracker start() {
@@ -69,7 +67,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
     /** Of several words, the first is gone by, and each file that has it is looked at for the others. */
     @ParameterizedTest
     @ValueSource(strings = {"{words: 'holiday'}", "{$and: [{words: 'holiday'}, {words: {$regex: '^jp'}}]}"})
-    void a_page_of_what_common_words_find_is_read_in_order_and_no_more(String filter) throws Exception {
+    void a_page_of_what_common_words_find_is_read_in_order_and_no_more(String filter) {
         try (TestTracker tracker = TestTracker.startOnGivenStore(Map.of())) {
             TestPeer ann = TestPeer.registered(tracker.api(), "ann");
             for (int from = 0; from < MANY; from += AT_A_TIME)
@@ -81,13 +79,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
                 MongoDatabase database = client.getDatabase(new ConnectionString(uri).getDatabase());
                 BsonDocument search =
                         BsonDocument.parse("{find: 'offers', filter: " + filter + ", sort: {_id: 1}, limit: 51}");
-                // DocumentDB goes by what PostgreSQL knows of a collection, which looks at it again every minute or
-                // sooner.
                 Plan plan = plan(database, search);
-                for (int i = 0; i < MOST_SECONDS && !plan.isInOrder(); i++) {
-                    Thread.sleep(1_000);
-                    plan = plan(database, search);
-                }
                 assertThat(plan.isInOrder()).as("%s", plan).isTrue();
             }
         }
@@ -118,7 +110,6 @@ class QueriesOnGivenStoreTest extends QueriesTest {
     void holdings_and_each_of_their_indexes_have_small_pages() {
         MongoTemplate mongo = TestTracker.sharedOnGivenStore().bean(MongoTemplate.class);
         Document stats = mongo.executeCommand(new Document("collStats", "announced"));
-        assumeTrue(stats.containsKey("wiredTiger"), "this store has no pages of WiredTiger's");
 
         List<Object> trees =
                 new ArrayList<>(stats.get("indexDetails", Document.class).values());

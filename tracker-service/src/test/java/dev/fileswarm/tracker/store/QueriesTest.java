@@ -52,14 +52,15 @@ class QueriesTest {
         return TestTracker.start(Map.of(), Listening.class);
     }
 
-    /** The embedded store has indexes of texts alone, and looks through all for what comes behind a page. */
+    /** The embedded store has indexes of texts alone, and looks through all for what comes behind a page, and for any page of peers. */
     void judge(Set<String> withoutIndex) {
         assertThat(withoutIndex)
                 .map(shape -> shape.replace("{$ne: text}", "{$ne}"))
+                .filteredOn(shape -> !shape.matches("find peers: .*, sort \\{_id: number}, limit, hint text"))
                 .allMatch(shape -> !shape.contains("text") || shape.contains("_id: {$gt: text}"));
     }
 
-    /** An engine may find an index not worth its while in a small collection. */
+    /** MongoDB may find an index not worth its while in a small collection. */
     void enlarge(MongoDatabase database) {}
 
     @Test

@@ -3,7 +3,7 @@ package dev.fileswarm.tracker.swarm;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
 
-/** The same on a MongoDB, or whatever speaks like one. */
+/** The same on a MongoDB. */
 @OnGivenStore
 class SwarmOnGivenStoreTest extends SwarmTest {
     @Override

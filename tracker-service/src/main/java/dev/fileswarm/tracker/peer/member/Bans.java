@@ -159,7 +159,7 @@ public class Bans implements StoreIndexes {
 
     /** By name; {@code after} may be null. */
     Page<BanDocument> list(String after, int limit) {
-        Query query = Query.query(where("_id").gt(after == null ? "" : after));
+        Query query = after == null ? new Query() : Query.query(where("_id").gt(after));
         return Page.cut(
                 mongo.find(query.with(Sort.by("_id")).limit(limit + 1), BanDocument.class),
                 limit,
@@ -168,7 +168,6 @@ public class Bans implements StoreIndexes {
 
     /** @param key null for a name without one */
     public void refuse(PeerName name, byte[] key) {
-        // Two questions: FerretDB answers "one or the other" by a look at every ban.
         if (mongo.exists(Query.query(where("_id").is(name.lowerCase())), BanDocument.class)
                 || key != null && covers(key))
             throw new ProblemException(

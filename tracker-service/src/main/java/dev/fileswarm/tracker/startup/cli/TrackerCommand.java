@@ -82,8 +82,7 @@ public final class TrackerCommand implements Runnable {
     @CommandLine.Option(
             names = "--mongodb",
             paramLabel = "URI",
-            description = "Use MongoDB or FerretDB instead of the embedded store. If the URI has a password, use"
-                    + " --mongodb-file.")
+            description = "Use MongoDB instead of the embedded store. If the URI has a password, use --mongodb-file.")
     private String mongodb;
 
     @CommandLine.Option(

@@ -3,7 +3,7 @@ package dev.fileswarm.tracker.peer.introduction;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
 
-/** The same on a MongoDB or FerretDB, where one is given. */
+/** The same on a MongoDB, where one is given. */
 @OnGivenStore
 class IntroductionsOnGivenStoreTest extends IntroductionsTest {
     @Override
