@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /** A database of its own on the store that the environment names, if it names one. It is dropped in the end. */
 record GivenStore(String uri) implements AutoCloseable {
-    /** Names a MongoDB (or FerretDB) that the trackers of these tests use in place of the embedded store. */
+    /** Names a MongoDB that the trackers of these tests use in place of the embedded store. */
     static final String VARIABLE = "FILESWARM_TEST_MONGODB_URI";
 
     static Optional<GivenStore> fresh() {
