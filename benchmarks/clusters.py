@@ -1,7 +1,6 @@
 """What the benchmarks for folders share: a tracker with running agents, and rsync and libtorrent beside them."""
 
 import contextlib
-import functools
 import json
 import os
 import subprocess
@@ -12,10 +11,13 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from hosts import FILESWARM, HERE, Agents, Network, fail, random_file
+from hosts import HERE, Agents, Network, fail, random_file
 
 PUBLISHER = 1
 RECEIVER = 2
+
+# The options that let a real tree pass the review.
+ALLOW_ALL = ("--allow", ".")
 
 
 class UnshapedNetwork(Network):
@@ -74,11 +76,6 @@ def report(what: str, value: str) -> None:
     print(f"  {what:<50}{value}", flush=True)
 
 
-@functools.cache
-def has_review(launcher: str | Path) -> bool:
-    return "--allow " in subprocess.run([launcher, "push", "--help"], capture_output=True, check=True, text=True).stdout
-
-
 class Cluster:
     """A tracker, and an agent on each other host."""
 
@@ -93,10 +90,6 @@ class Cluster:
         start = time.monotonic()
         result = result_of(self.agents.on(host, *words))
         return time.monotonic() - start, result
-
-    def allow_all(self, host: int) -> tuple[str, ...]:
-        """The options that let a real tree pass the review. An earlier build may have no review."""
-        return ("--allow", ".") if has_review(self.agents.launchers.get(host, FILESWARM)) else ()
 
     def stop(self, host: int) -> None:
         self.run(host, "stop")

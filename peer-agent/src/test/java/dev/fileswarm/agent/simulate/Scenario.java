@@ -13,8 +13,7 @@ final class Scenario {
         KILLED,
         PAUSED,
         SLOW,
-        SLOW_UPLOAD,
-        EARLIER_AGENT
+        SLOW_UPLOAD
     }
 
     final int peers;

@@ -57,7 +57,7 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
     /** Null in a scenario without sites. */
     Site site;
 
-    /** Whether it never asks for its neighbors, like an earlier agent. */
+    /** Whether it never asks for its neighbors. */
     boolean ignoresSite = true;
 
     /** Whether the simulation ends without it. */

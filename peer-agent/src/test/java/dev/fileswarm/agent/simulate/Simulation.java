@@ -64,8 +64,8 @@ final class Simulation {
             SimulatedPeer peer = peers.get(i);
             Fault fault = scenario.faultOf(i);
             peer.site = sites.get(i % sites.size());
-            peer.ignoresSite = !scenario.hasSiteNames || fault == Fault.EARLIER_AGENT;
-            peer.isFaulty = fault != null && fault != Fault.EARLIER_AGENT;
+            peer.ignoresSite = !scenario.hasSiteNames;
+            peer.isFaulty = fault != null;
             tracker.place(peer.name, peer.site);
             if (fault == Fault.KILLED) agenda.at(faultNanos, peer::goOffline);
             if (fault == Fault.PAUSED) agenda.at(faultNanos, peer::pause);
