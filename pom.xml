@@ -78,6 +78,8 @@
 
         <!-- The tier to run, as a JUnit tag expression. The profiles slow, all and long change it. -->
         <test.tags>!slow</test.tags>
+        <!-- Limits the profile slow to some features of tests/features.txt, also as a tag expression. -->
+        <test.features>any()</test.features>
         <!-- Whether randomized tests run with all of their seeds. -->
         <test.long>false</test.long>
         <!-- JUnit interrupts a test or a lifecycle method without @Timeout after this time. -->
@@ -314,7 +316,9 @@
                             <!-- javac runs in a JVM of its own, too briefly for C2 or a concurrent collector to pay off. -->
                             <arg>-J-XX:TieredStopAtLevel=1</arg>
                             <arg>-J-XX:+UseSerialGC</arg>
+                            <!-- It keeps most of what it loads and allocates, so early collections free little. -->
                             <arg>-J-XX:MetaspaceSize=256m</arg>
+                            <arg>-J-Xms768m</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>
@@ -453,6 +457,31 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <!-- For .ci/lint: checks the list of files that are exempt from lint, and writes the names of all others. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>exemptions</id>
+                        <inherited>false</inherited>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <executable>java</executable>
+                            <arguments>
+                                <argument>@${project.basedir}/build/lint/jvm.args</argument>
+                                <argument>-classpath</argument>
+                                <classpath/>
+                                <argument>${project.basedir}/build/lint/CheckExemptions.java</argument>
+                                <argument>${project.basedir}</argument>
+                                <argument>${project.build.directory}/lint-checked-files.txt</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
                 <version>${maven-enforcer-plugin.version}</version>
@@ -528,55 +557,45 @@
                 <test.system.options>"@${maven.multiModuleProjectDirectory}/packaging/lib/jvm/windows.args"</test.system.options>
             </properties>
         </profile>
-        <!-- In this project only: checks the list of files that are exempt from lint. -->
-        <profile>
-            <id>lint-exemptions</id>
-            <activation>
-                <file>
-                    <exists>${basedir}/build/lint</exists>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>lint</id>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <executable>java</executable>
-                                    <arguments>
-                                        <argument>@${project.basedir}/build/lint/jvm.args</argument>
-                                        <argument>-classpath</argument>
-                                        <classpath/>
-                                        <argument>${project.basedir}/build/lint/CheckExemptions.java</argument>
-                                        <argument>${project.basedir}</argument>
-                                        <argument>${project.build.directory}/lint-checked-files.txt</argument>
-                                    </arguments>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <!-- In every module: Error Prone and NullAway, for .ci/lint. A build with -DskipTests, such as the launcher's, does not download them. -->
+        <!-- -Dlint adds Error Prone to every compilation, and NullAway to those of main sources. -->
         <profile>
             <id>lint</id>
             <activation>
                 <property>
-                    <name>!skipTests</name>
+                    <name>lint</name>
                 </property>
-                <file>
-                    <missing>${basedir}/build/lint</missing>
-                </file>
             </activation>
+            <properties>
+                <lint.plugin>-Xplugin:ErrorProne @${maven.multiModuleProjectDirectory}/target/error-prone.args</lint.plugin>
+                <lint.main>${lint.plugin} -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</lint.main>
+                <lint.test>${lint.plugin} -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</lint.test>
+            </properties>
             <build>
                 <plugins>
+                    <!-- Otherwise Maven would not compile, and so not check, what a build without lint has left up to date. -->
+                    <plugin>
+                        <artifactId>maven-clean-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>forget-classes</id>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>clean</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                                    <filesets>
+                                        <fileset>
+                                            <directory>${project.build.directory}</directory>
+                                            <includes>
+                                                <include>*classes/**/*.class</include>
+                                            </includes>
+                                        </fileset>
+                                    </filesets>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>exec-maven-plugin</artifactId>
@@ -586,33 +605,63 @@
                                 <artifactId>error_prone_core</artifactId>
                                 <version>${error-prone.version}</version>
                             </dependency>
-                            <dependency>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </dependency>
                         </dependencies>
                         <executions>
                             <execution>
-                                <id>lint</id>
+                                <id>lint-options</id>
+                                <inherited>false</inherited>
+                                <phase>validate</phase>
                                 <goals>
                                     <goal>exec</goal>
                                 </goals>
                                 <configuration>
                                     <executable>java</executable>
-                                    <classpathScope>test</classpathScope>
                                     <includePluginDependencies>true</includePluginDependencies>
                                     <arguments>
-                                        <argument>@${maven.multiModuleProjectDirectory}/build/lint/jvm.args</argument>
+                                        <argument>@${project.basedir}/build/lint/jvm.args</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
-                                        <argument>${maven.multiModuleProjectDirectory}/build/lint/LintJava.java</argument>
-                                        <argument>${maven.multiModuleProjectDirectory}</argument>
+                                        <argument>${project.basedir}/build/lint/WriteLintOptions.java</argument>
                                         <argument>${project.basedir}</argument>
+                                        <argument>${project.build.directory}/error-prone.args</argument>
                                     </arguments>
                                 </configuration>
                             </execution>
                         </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <proc>none</proc>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${error-prone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                            <compilerArgs combine.children="append">
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                            </compilerArgs>
+                            <compilerArgument>${lint.main}</compilerArgument>
+                            <testCompilerArgument>${lint.test}</testCompilerArgument>
+                        </configuration>
                     </plugin>
                 </plugins>
             </build>
@@ -621,7 +670,7 @@
         <profile>
             <id>slow</id>
             <properties>
-                <test.tags>slow | releases</test.tags>
+                <test.tags>(slow | releases) &amp; (${test.features})</test.tags>
             </properties>
         </profile>
         <!-- Both tiers. A test that -Dtest or -Dit.test names also runs whatever its tier. -->

@@ -19,6 +19,46 @@
     </dependencies>
 
     <profiles>
+        <!-- The programs of this folder run from source. They are compiled only to be checked, by the goal that makes no artifact. -->
+        <profile>
+            <id>lint</id>
+            <activation>
+                <property>
+                    <name>lint</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>testCompile</goal>
+                                </goals>
+                                <configuration>
+                                    <compileSourceRoots>
+                                        <root>${project.basedir}</root>
+                                    </compileSourceRoots>
+                                    <testIncludes>
+                                        <include>*.java</include>
+                                        <include>lint/*.java</include>
+                                    </testIncludes>
+                                    <testCompilerArgument>${lint.main}</testCompilerArgument>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- -Dformat=check fails on a file that is not formatted, and -Dformat=write formats it. -->
         <profile>
             <id>format</id>
