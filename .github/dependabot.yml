@@ -7,11 +7,11 @@ updates:
     groups:
       libraries:
         update-types: [minor, patch]
-        # Each of these gets its own pull request. The formatter may change every source; pom.xml has the reason for H2.
-        exclude-patterns: ["com.palantir.javaformat:*", "com.h2database:*"]
+        # The formatter may change every source, so it gets its own pull request.
+        exclude-patterns: ["com.palantir.javaformat:*"]
 
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/java]
     schedule:
       interval: monthly
 

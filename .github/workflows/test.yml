@@ -1,4 +1,4 @@
-# Runs the README's test command on Linux and macOS, and the demo on Windows. .ci/run has the slow tests and the linters.
+# Runs the README's test command on Linux and macOS, and the demo on Windows. weekly.yml has the slow tests and the linters.
 name: Test
 
 on:
@@ -18,17 +18,13 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/java
       - run: mvn --batch-mode --no-transfer-progress verify
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.os }}
           path: "**/target/*-reports/"
@@ -41,21 +37,17 @@ jobs:
       run:
         shell: cmd
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/java
       - run: mvn --batch-mode --no-transfer-progress package -DskipTests
       - run: .\fileswarm.cmd demo --once
       - run: >-
           mvn --batch-mode --no-transfer-progress --projects protocol,tracker-service,peer-agent test
           "-Dtest=**/protocol/**/*Test,**/platform/**/*Test" -Dgroups=!slow
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-windows
           path: "**/target/*-reports/"
