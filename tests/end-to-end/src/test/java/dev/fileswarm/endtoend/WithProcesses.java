@@ -7,13 +7,11 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * Marks a costly class that runs only when every command is a process: under {@code -Plong}, and in CI's stage {@code launcher}.
- * {@code .ci/run} must name the class, and fails otherwise.
- */
+/** Marks a costly class that runs only when every command is a process: under {@code -Plong}, and in CI's stage {@code processes}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
+@Tag("processes")
 @EnabledIfSystemProperty(
         named = "fileswarm.processes",
         matches = "true",
