@@ -83,6 +83,7 @@ public final class GatewayServer implements AutoCloseable {
         http.setSendServerVersion(false);
         http.setInputBufferSize(INPUT_BYTES);
         http.setRequestHeaderSize(HEADER_BYTES);
+        http.setIdleTimeout(settings.bounds().requestIdleTimeout().toMillis());
         // Names may contain "%", ";" and "\". Exchange parses the raw path.
         http.setUriCompliance(UriCompliance.UNSAFE);
         SslContextFactory.Server tls = null;

@@ -44,12 +44,19 @@ public record GatewaySettings(
      * The resources that clients may take.
      *
      * @param connections further connections wait in the kernel's queue
-     * @param idleTimeout closes a connection whose client neither asks nor reads
+     * @param idleTimeout closes a connection whose client asks for nothing
+     * @param requestIdleTimeout fails a request whose client neither sends nor reads
      */
-    public record Bounds(int connections, Duration idleTimeout, ContentReader.Timeouts sources) {
+    public record Bounds(
+            int connections, Duration idleTimeout, Duration requestIdleTimeout, ContentReader.Timeouts sources) {
         /** The first byte is given up on before the 10 s after which Hugging Face's clients would, so that they see the reason. */
         public static final Bounds STANDARD = new Bounds(
                 512, Duration.ofSeconds(60), new ContentReader.Timeouts(Duration.ofSeconds(8), Duration.ofSeconds(30)));
+
+        /** Gives a client the same time between its requests and within one. */
+        public Bounds(int connections, Duration idleTimeout, ContentReader.Timeouts sources) {
+            this(connections, idleTimeout, idleTimeout, sources);
+        }
     }
 
     public static GatewaySettings of(GatewayService.Options options) {

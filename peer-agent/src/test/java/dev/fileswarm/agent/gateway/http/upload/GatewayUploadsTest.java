@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http.upload;
 
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
+import static dev.fileswarm.agent.gateway.http.TestGateway.PATIENT;
 import static dev.fileswarm.agent.gateway.http.TestGateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.gateway.http.Exchange;
@@ -60,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gateway")
 class GatewayUploadsTest {
     private TreeAgents agents;
+    private HandSetClock clock;
     private Agent anna;
     private TestGateway gateway;
     private Path folder;
@@ -68,13 +71,23 @@ class GatewayUploadsTest {
     @BeforeAll
     void start(@TempDir Path shared) throws Exception {
         agents = new TreeAgents(shared);
+        clock = agents.stopClock();
         anna = agents.agent("anna");
         restart();
     }
 
     private void restart() throws Exception {
+        restart(PATIENT.requestIdleTimeout());
+    }
+
+    private void restart(Duration requestIdleTimeout) throws Exception {
         if (gateway != null) gateway.close();
-        gateway = new TestGateway(anna, TestGateway.onLoopback(1 << 20, GatewaySettings.Bounds.STANDARD));
+        GatewaySettings.Bounds bounds = new GatewaySettings.Bounds(
+                GatewaySettings.Bounds.STANDARD.connections(),
+                PATIENT.idleTimeout(),
+                requestIdleTimeout,
+                PATIENT.sources());
+        gateway = new TestGateway(anna, TestGateway.onLoopback(1 << 20, bounds));
     }
 
     @AfterAll
@@ -422,11 +435,7 @@ class GatewayUploadsTest {
     @Test
     void a_silent_client_is_told_of_a_timeout_and_can_resume() throws Exception {
         String upload = link + header(create("a", 4, "te"), "Location");
-        gateway.close();
-        gateway = new TestGateway(
-                anna,
-                TestGateway.onLoopback(
-                        1 << 20, new GatewaySettings.Bounds(8, Duration.ofSeconds(1), TestGateway.PATIENT.sources())));
+        restart(Duration.ofSeconds(1));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.address.port())) {
             expect(
                     socket,
@@ -459,7 +468,8 @@ class GatewayUploadsTest {
         }
         link = link(folder, 10, 10, false, 3);
         try (Socket socket = announce("a", 1, 100)) {
-            await().until(() -> gateway.get(link).statusCode() == 410);
+            clock.advance(Duration.ofSeconds(3));
+            assertThat(gateway.get(link).statusCode()).isEqualTo(410);
             expect(socket, "x", 410);
         }
         assertThat(files()).isEmpty();
