@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * @param editsLimit the time for walking all folders; zero to walk none
  */
 @NullMarked
-public record FolderSurvey(Tags tags, Edits edits, Duration editsLimit) {
+public record FolderSurvey(Tags tags, Edits edits, Duration editsLimit, Clock clock) {
     private static final Logger log = LoggerFactory.getLogger(FolderSurvey.class);
     private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(3);
     private static final int PARALLEL_WALKS = 4;
@@ -65,7 +66,7 @@ public record FolderSurvey(Tags tags, Edits edits, Duration editsLimit) {
         ExecutorService walkers = Executors.newFixedThreadPool(
                 PARALLEL_WALKS, Thread.ofPlatform().name("count edits").daemon().factory());
         try {
-            long deadlineNanos = System.nanoTime() + editsLimit.toNanos();
+            long deadlineNanos = clock.nanos() + editsLimit.toNanos();
             Map<Key, Future<Long>> walks = new HashMap<>();
             for (Folder folder : folders) {
                 FolderStatus status = folder.status();
@@ -80,7 +81,7 @@ public record FolderSurvey(Tags tags, Edits edits, Duration editsLimit) {
                 Future<Long> walk = walks.get(folder.key());
                 Long edited = walk == null
                         ? null
-                        : await(walk, deadlineNanos - System.nanoTime()).orElse(null);
+                        : await(walk, deadlineNanos - clock.nanos()).orElse(null);
                 rows.add(folder.describe(found.get(folder.tag()), edited));
             }
             return rows;

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
@@ -113,7 +114,7 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
     }
 
     private List<ServedFolder> survey(Duration editsLimit) throws AgentException, IOException, InterruptedException {
-        return new FolderSurvey(agent.lookups()::tag, agent.trees()::edits, editsLimit)
+        return new FolderSurvey(agent.lookups()::tag, agent.trees()::edits, editsLimit, Clock.system())
                 .of(monitor.servedTrees(), agent.trees().folders());
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
@@ -57,7 +58,8 @@ final class FolderTable {
         FolderSurvey survey = new FolderSurvey(
                 (owner, name, tag) -> invocation.member().lookups().run(lookups -> lookups.tag(owner, name, tag)),
                 records::edits,
-                EDITS_LIMIT);
+                EDITS_LIMIT,
+                Clock.system());
         return new FolderTable(survey.of(served, records.list()));
     }
 
