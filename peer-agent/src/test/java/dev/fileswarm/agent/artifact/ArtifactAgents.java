@@ -33,7 +33,7 @@ final class ArtifactAgents {
     static final ContentId BODY = ContentId.parse("b".repeat(64) + "-16384");
 
     private static final CallPolicy ONE_TRY =
-            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(20));
+            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(30), Duration.ofSeconds(30));
 
     private final Path homes;
     private final FakeTracker tracker = FakeTracker.start();

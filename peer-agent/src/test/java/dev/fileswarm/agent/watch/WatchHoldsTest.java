@@ -21,6 +21,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -125,8 +126,8 @@ class WatchHoldsTest extends WatchFixture {
         docs = folder.resolve("second");
         write("a.txt", "second");
         write("a.key", "excluded");
-        Files.delete(latest);
-        Files.createSymbolicLink(latest, docs);
+        // In one step, since a missing link holds the watch with other advice.
+        Files.move(Files.createSymbolicLink(folder.resolve("next"), docs), latest, StandardCopyOption.ATOMIC_MOVE);
 
         assertThat(awaitVersion(1, State.HELD).advice()).contains("push " + latest);
         anna().push(

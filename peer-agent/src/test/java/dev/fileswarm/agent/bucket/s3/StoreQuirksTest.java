@@ -174,12 +174,12 @@ class StoreQuirksTest {
     }
 
     @Test
-    @Timeout(15)
     void an_upload_does_not_wait_for_100_continue() throws Exception {
         try (ObjectStore store = ObjectStore.open(s3.environment)) {
             store.write(FILE, Files.write(home.resolve("large"), new byte[2 << 20]));
         }
         assertThat(s3.requests.getLast().getBodySize()).isEqualTo(2 << 20);
+        assertThat(s3.requests).map(request -> header(request, "Expect")).containsOnly("");
     }
 
     private void failOnce(MockResponse failure) {

@@ -56,8 +56,7 @@ class GatewayLinkSubjectsTest {
     private void startGateway(String machine) throws Exception {
         if (gateway != null) gateway.close();
         host = agents.agent(machine);
-        Duration patience = Duration.ofSeconds(10);
-        gateway = new TestGateway(host, TestGateway.onLoopback(64 << 20, TestGateway.bounds(patience, patience)));
+        gateway = new TestGateway(host);
     }
 
     private ArtifactVersion push(String plan) throws Exception {

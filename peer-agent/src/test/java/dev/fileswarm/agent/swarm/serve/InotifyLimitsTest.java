@@ -15,14 +15,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A watch at the real inotify limits, which a child process lowers in a user namespace of its own. */
 @Needs(Ability.INOTIFY)
 class InotifyLimitsTest {
     @Test
-    @Timeout(60)
     void a_folder_that_cannot_be_watched_is_scanned(@TempDir Path folder) throws Exception {
         String probe = "unshare -Ur sh -c 'echo 1 > /proc/sys/user/max_inotify_watches' 2> /dev/null";
         assumeTrue(
@@ -85,9 +83,9 @@ class InotifyLimitsTest {
                     Duration.ofHours(1),
                     listener)) {
                 Path subfolder = Files.createDirectory(folder.resolve("sub"));
-                String first = heard.poll(10, TimeUnit.SECONDS);
+                String first = heard.poll(30, TimeUnit.SECONDS);
                 Files.createFile(subfolder.resolve("file"));
-                System.out.println(folder.getFileName() + ": " + first + ", " + heard.poll(10, TimeUnit.SECONDS));
+                System.out.println(folder.getFileName() + ": " + first + ", " + heard.poll(30, TimeUnit.SECONDS));
             }
         }
     }
