@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -106,7 +107,10 @@ class ArtifactVectorsTest {
     private static <T> T receive(JsonNode answer, Call<T> call) throws IOException {
         try (FakeTracker tracker = FakeTracker.start();
                 TrackerClient client = new TrackerClient(
-                        List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (failure, attempt, of) -> {})) {
+                        List.of(TrackerAddress.parse(tracker.url())),
+                        TrackerProxy.DIRECT,
+                        CallPolicy.QUICK,
+                        (failure, attempt, of) -> {})) {
             tracker.interceptOutsideContract(request -> FakeTracker.json(200, "application/json", answer));
             return call.make(client.artifacts());
         }

@@ -15,6 +15,7 @@ import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Credential;
 import dev.fileswarm.protocol.signing.Grant;
@@ -61,7 +62,10 @@ class SignatureVectorsTest {
         List<JsonNode> sent = new CopyOnWriteArrayList<>();
         try (FakeTracker tracker = FakeTracker.start();
                 TrackerClient client = new TrackerClient(
-                        List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE)) {
+                        List.of(TrackerAddress.parse(tracker.url())),
+                        TrackerProxy.DIRECT,
+                        CallPolicy.QUICK,
+                        RetryListener.NONE)) {
             tracker.intercept(request -> {
                 if (request.getTarget().endsWith("/tracker")) return null;
                 if (request.getTarget().endsWith("/challenges"))

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.file.Path;
@@ -42,7 +43,11 @@ class BanListTest {
     void start() throws Exception {
         tracker = FakeTracker.start();
         tracker.intercept(request -> request.getUrl().encodedPath().endsWith("/bans") ? page(request.getUrl()) : null);
-        client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+        client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())),
+                TrackerProxy.DIRECT,
+                CallPolicy.QUICK,
+                RetryListener.NONE);
         client.useToken("a-token");
         catalogue = Catalogue.open(folder);
     }

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,10 @@ class InboxKeeperTest {
         });
         try (FakeTracker tracker = FakeTracker.start();
                 TrackerClient client = new TrackerClient(
-                        List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+                        List.of(TrackerAddress.parse(tracker.url())),
+                        TrackerProxy.DIRECT,
+                        CallPolicy.QUICK,
+                        RetryListener.NONE);
                 Catalogue catalogue = Catalogue.open(folder)) {
             client.useToken(new SignOn(client, TestSigner.fresh(), null)
                     .register(ben, SignOn.ListenPorts.NONE, null)

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +56,11 @@ class TableKeeperTest {
     @BeforeEach
     void start() throws IOException {
         tracker = FakeTracker.start();
-        client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+        client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())),
+                TrackerProxy.DIRECT,
+                CallPolicy.QUICK,
+                RetryListener.NONE);
         file = new TableFile(HomeFile.TABLE.in(folder));
         keeper = new TableKeeper(client, new LiveTable(new PeerName("ben")), file, notice -> {}, clock);
         keeper.start();

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
 import dev.fileswarm.protocol.name.PeerName;
@@ -155,6 +156,7 @@ class ForeignAnswersTest {
                 Stream.of(servers)
                         .map(server -> TrackerAddress.parse(server.url()))
                         .toList(),
+                TrackerProxy.DIRECT,
                 ONE_TRY,
                 RetryListener.NONE);
     }

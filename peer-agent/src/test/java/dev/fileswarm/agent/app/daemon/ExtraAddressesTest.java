@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
@@ -35,7 +36,11 @@ class ExtraAddressesTest {
     void start() throws IOException {
         tracker = FakeTracker.start();
         tracker.addPeer("anna", signer.key(), false);
-        client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+        client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())),
+                TrackerProxy.DIRECT,
+                CallPolicy.QUICK,
+                RetryListener.NONE);
         addresses = new ExtraAddresses(
                 ANNA, client, () -> local.stream().map(InetAddress::ofLiteral).toList(), Clock.system());
     }

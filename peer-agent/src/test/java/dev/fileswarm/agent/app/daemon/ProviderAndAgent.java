@@ -25,6 +25,7 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
@@ -106,7 +107,10 @@ public abstract class ProviderAndAgent {
                 TestAgent.STREAM_CACHE_BYTES,
                 "test");
         TrackerClient client = new TrackerClient(
-                List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});
+                List.of(TrackerAddress.parse(tracker.url())),
+                TrackerProxy.DIRECT,
+                CallPolicy.QUICK,
+                (why, tries, of) -> {});
         Agent opened =
                 Agent.start(settings, client, new KeptCredential(name), new AgentLog(line -> {}), Clock.system());
         opened.awaitOnline(Duration.ofSeconds(20));

@@ -17,6 +17,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
@@ -57,7 +58,8 @@ public final class TestAgent implements AutoCloseable {
     private TestAgent(Path home, String name, String trackerUrl, long pushCacheBytes, DiskRoom room, Clock clock)
             throws Exception {
         Files.createDirectories(home);
-        this.tracker = new TrackerClient(List.of(TrackerAddress.parse(trackerUrl)), QUICK, RetryListener.NONE);
+        this.tracker = new TrackerClient(
+                List.of(TrackerAddress.parse(trackerUrl)), TrackerProxy.DIRECT, QUICK, RetryListener.NONE);
         AgentSettings settings = new AgentSettings(
                 new PeerName(name),
                 home,

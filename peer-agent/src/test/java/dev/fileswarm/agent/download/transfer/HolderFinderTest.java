@@ -11,6 +11,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -31,7 +32,10 @@ class HolderFinderTest {
     private static final ChunkSet MISSING = ChunkSet.none(2);
 
     private final TrackerClient nobody = new TrackerClient(
-            List.of(TrackerAddress.parse("http://127.0.0.1:1")), CallPolicy.QUICK, RetryListener.NONE);
+            List.of(TrackerAddress.parse("http://127.0.0.1:1")),
+            TrackerProxy.DIRECT,
+            CallPolicy.QUICK,
+            RetryListener.NONE);
 
     @AfterEach
     void end() {
@@ -102,7 +106,8 @@ class HolderFinderTest {
             });
             server.start();
             TrackerAddress address = TrackerAddress.parse("http://127.0.0.1:" + server.getPort());
-            try (TrackerClient tracker = new TrackerClient(List.of(address), CallPolicy.QUICK, RetryListener.NONE)) {
+            try (TrackerClient tracker =
+                    new TrackerClient(List.of(address), TrackerProxy.DIRECT, CallPolicy.QUICK, RetryListener.NONE)) {
                 return new HolderFinder(tracker, new PeerName("ben"), List::of, content -> List.of())
                         .find(CONTENT, MISSING);
             }

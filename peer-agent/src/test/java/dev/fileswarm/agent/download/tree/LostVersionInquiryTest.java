@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -45,6 +46,7 @@ class LostVersionInquiryTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 TrackerClient client = new TrackerClient(
                         List.of(TrackerAddress.parse("http://127.0.0.1:" + silent.getLocalPort())),
+                        TrackerProxy.DIRECT,
                         CallPolicy.QUICK,
                         RetryListener.NONE)) {
             LostVersions versions = new LostVersions(client, null);

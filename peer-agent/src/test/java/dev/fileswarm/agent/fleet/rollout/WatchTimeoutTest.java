@@ -16,6 +16,7 @@ import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 import dev.fileswarm.agent.tracker.presence.TestRolloutEvents;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -66,6 +67,7 @@ class WatchTimeoutTest {
                 Files.writeString(folder.resolve("model"), "1").toString());
         client = new TrackerClient(
                 List.of(TrackerAddress.parse(homes.tracker().url())),
+                TrackerProxy.DIRECT,
                 new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1)),
                 RetryListener.NONE);
         client.useToken(new SignOn(client, TestSigner.fresh(), null)

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +35,11 @@ class FailingLoopsTest {
 
     FailingLoopsTest() throws IOException {
         tracker = FakeTracker.start();
-        client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+        client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())),
+                TrackerProxy.DIRECT,
+                CallPolicy.QUICK,
+                RetryListener.NONE);
     }
 
     @Test

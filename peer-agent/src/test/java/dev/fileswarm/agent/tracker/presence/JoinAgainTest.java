@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +24,10 @@ class JoinAgainTest {
         List<String> secrets = new ArrayList<>(List.of("former"));
         try (FakeTracker tracker = FakeTracker.start().closed("current");
                 TrackerClient client = new TrackerClient(
-                        List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE)) {
+                        List.of(TrackerAddress.parse(tracker.url())),
+                        TrackerProxy.DIRECT,
+                        CallPolicy.QUICK,
+                        RetryListener.NONE)) {
             PresenceCalls calls = new TrackerPresenceCalls(
                     client,
                     new Presence.Identity(alice, TestSigner.fresh(), SignOn.ListenPorts.NONE, () -> secrets, null));
