@@ -20,16 +20,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Archives on a real S3 server. */
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
+@Tag("buckets")
 class BucketArchiveTest extends BucketScenario {
     private static final String SHARD = ".*-8388608";
 
     @Test
+    @Tag("story")
     void the_bucket_alone_brings_every_version_back() throws IOException {
         Files.writeString(network.folder("vault").resolve("config.toml"), "metrics-port = 0\n");
         Running vault = startArchive("vault", "");

@@ -92,6 +92,7 @@ class GatewayTest {
     }
 
     @Test
+    @Tag("story")
     void curlNeedsTheTokenAndResumes() throws IOException {
         String copy = into.resolve("curl.bin").toString();
         assertThat(run("curl", "-s", "-o", copy, "-w", "%{http_code}", version + "curl.bin"))

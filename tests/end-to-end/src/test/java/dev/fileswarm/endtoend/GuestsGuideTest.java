@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
 @Tag("gateway")
+@Tag("story")
 class GuestsGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/guests.md");
     private static final Pattern LINK = Pattern.compile("(?m)^http://\\S+/links/\\S+");

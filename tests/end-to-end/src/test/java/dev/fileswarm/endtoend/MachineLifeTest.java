@@ -58,6 +58,7 @@ class MachineLifeTest {
     }
 
     @Test
+    @Tag("story")
     void a_stolen_machine_stays_out() {
         String link = invite("--uses 5");
         home("laptop").run("join", link, "--name", "laptop").expect(0);

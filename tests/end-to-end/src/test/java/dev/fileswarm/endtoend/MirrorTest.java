@@ -211,6 +211,7 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("story")
     void a_warm_model_needs_neither_the_mirrors_cache_nor_the_hub_nor_the_mirror() throws Exception {
         StandInHub.Repository warm =
                 hub.add("warm/model", Map.of("model.bin", random(2 * HALF, 3), "unused", bytes("x")));

@@ -53,6 +53,7 @@ class PageTest {
     private Path into;
 
     @Test
+    @Tag("story")
     void a_person_finds_fetches_offers_and_talks_on_the_page() throws IOException {
         Browser.require();
         // On the shared tracker, a broadcast of another test would show as a new message.

@@ -42,6 +42,7 @@ class PeopleTest {
 
     @Test
     @Order(1)
+    @Tag("story")
     void a_message_that_was_taken_survives_a_kill_of_its_receiver_and_is_shown_once() {
         Fileswarm home = network.home("ben");
         shell.type("message ben taken before --the kill");

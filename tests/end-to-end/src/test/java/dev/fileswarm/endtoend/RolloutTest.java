@@ -8,12 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One artifact's life on three machines. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
+@Tag("rollouts")
+@Tag("story")
 class RolloutTest {
     private static final List<String> NODES = List.of("rho-1", "rho-2", "rho-3");
 

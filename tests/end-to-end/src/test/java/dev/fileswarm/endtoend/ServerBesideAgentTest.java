@@ -68,6 +68,7 @@ class ServerBesideAgentTest {
     }
 
     @Test
+    @Tag("story")
     void the_server_judges_each_version_and_outlives_the_agent() throws Exception {
         assertThat(node.run(command("--limit-up=1MB/s")).expect(2).err()).contains("already running");
         Running server = node.asProcess().start(command("--ready-port=0", "--json"));

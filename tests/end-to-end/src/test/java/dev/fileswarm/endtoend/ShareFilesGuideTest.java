@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
 @Tag("offers")
+@Tag("story")
 class ShareFilesGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/share-files.md");
     private static final List<String> ANNAS_FILES = List.of(

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs docs/guides/sync-a-folder.md through a real tracker, whose events and readers the agent's own tests only imitate. */
 @Tag("slow")
 @Tag("sync")
+@Tag("story")
 class SyncGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/sync-a-folder.md");
 

@@ -67,6 +67,7 @@ class TrackerPageTest {
 
     @Test
     @Order(1) // counts everything on the tracker
+    @Tag("story")
     void the_overview_shows_how_to_add_a_machine_and_follows_the_totals() throws IOException {
         open("");
         browser.await(".empty", "No rollouts yet");

@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every command that docs/tutorial.md shows behind a machine's prompt. The shared tracker stands in for Anna's. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
+@Tag("rollouts")
 class TutorialTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/tutorial.md");
 

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("artifacts")
 @ExtendWith(SharedTracker.class)
+@Tag("story")
 class WaysInAndOutTest {
     private static final int MIB = 1 << 20;
     private static final String SETTINGS = "stream-cache-size = \"1MiB\"\npush-cache-size = \"2MiB\"\n";
