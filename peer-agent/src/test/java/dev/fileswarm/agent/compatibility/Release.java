@@ -26,6 +26,9 @@ enum Release {
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();
 
+    /** Each test reads megabytes of JSON, so the files stay parsed. */
+    private static final Map<Path, JsonNode> PARSED = new ConcurrentHashMap<>();
+
     private final String commit;
 
     Release(String commit) {
@@ -56,8 +59,9 @@ enum Release {
         });
     }
 
+    /** All tests share the result, and none may change it. */
     JsonNode read(String name) {
-        return JsonMapper.shared().readTree(fixture(name));
+        return PARSED.computeIfAbsent(fixture(name), JsonMapper.shared()::readTree);
     }
 
     /** What the released tracker answered to the first request for this path. */
@@ -84,6 +88,7 @@ enum Release {
                 .filter(condition)
                 .findFirst()
                 .orElseThrow()
-                .required("response");
+                .required("response")
+                .deepCopy();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.namesIn;
@@ -122,8 +123,9 @@ class ReleasedChainsTest {
         cluster.startAgent("paul");
         cluster.run("paul", "get", LAB, "--give-up-after", "30");
 
-        await().until(() -> fields(cluster.run("paul", "subscriptions"), "subscription", "state", "liveVersion")
-                .contains("live " + release.latest(LAB)));
+        awaitCommand()
+                .until(() -> fields(cluster.run("paul", "subscriptions"), "subscription", "state", "liveVersion")
+                        .contains("live " + release.latest(LAB)));
         for (Path copy : List.of(folder.resolve("paul/lab"), folder.resolve("paul/srv/current"))) {
             assertThat(copy.resolve("papers/draft")).hasContent("papers/draft 2");
             assertThat(namesIn(copy.resolve("data"))).containsExactly("samples");

@@ -3,8 +3,10 @@ package dev.fileswarm.agent.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -15,6 +17,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -37,6 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
 import okhttp3.HttpUrl;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
@@ -248,7 +252,11 @@ final class ReleasedCluster {
     /** Runs a command that is the peer's agent, and returns once it is signed in. */
     void startAgent(String peer, String... command) {
         agents.put(peer, Thread.startVirtualThread(() -> commandLine(peer).run(command)));
-        await().until(() -> commandLine(peer).run("status", "--json").out().contains("\"trackerState\":\"connected\""));
+        // Without an agent, each status would read the whole home.
+        await().until(() -> Files.exists(new Home(home(peer), null).file(HomeFile.AGENT_ADDRESS)));
+        awaitCommand()
+                .until(() ->
+                        commandLine(peer).run("status", "--json").out().contains("\"trackerState\":\"connected\""));
     }
 
     /** Starts the peer's agent with a gateway, and returns a URL of that gateway. */
@@ -257,7 +265,7 @@ final class ReleasedCluster {
                 peer,
                 Stream.concat(Stream.of("gateway", "--port", "0"), Stream.of(options))
                         .toArray(String[]::new));
-        await().until(() -> commandLine(peer).run("link", "dora/app:v2").status() == 0);
+        awaitCommand().until(() -> commandLine(peer).run("link", "dora/app:v2").status() == 0);
         return URI.create(join(run(peer, "link", "dora/app:v2").getLast(), "url"));
     }
 
@@ -278,14 +286,22 @@ final class ReleasedCluster {
         tracker.close();
     }
 
+    /** For a condition that runs a command. At the default interval, the commands would keep a processor busy. */
+    static ConditionFactory awaitCommand() {
+        return await().pollInterval(Duration.ofMillis(40));
+    }
+
     void awaitDownloads(String peer) {
-        await().until(() -> !fields(run(peer, "downloads"), "download", "state").contains("running"));
+        awaitCommand()
+                .until(() ->
+                        !fields(run(peer, "downloads"), "download", "state").contains("running"));
     }
 
     /** Returns the lines of {@code subscriptions} once each has reached its assigned version or has failed. */
     List<JsonNode> awaitSubscriptions(String peer) {
-        await().until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
-                .allMatch(row -> row.matches("(live|archived|failed) \\d+")));
+        awaitCommand()
+                .until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
+                        .allMatch(row -> row.matches("(live|archived|failed) \\d+")));
         return run(peer, "subscriptions");
     }
 
@@ -301,7 +317,8 @@ final class ReleasedCluster {
     }
 
     JsonNode awaitSync(String peer, String artifact, String state, long version) {
-        return await().until(
+        return awaitCommand()
+                .until(
                         () -> sync(peer, artifact),
                         sync -> join(sync, "state", "version").equals(state + " " + version));
     }
@@ -316,9 +333,11 @@ final class ReleasedCluster {
         assertThat(folder.resolve(peer)).as("a restored peer").exists();
         CommandLineRunner runner = new CommandLineRunner(folder.resolve(peer));
         variables.forEach(runner::with);
-        return runner.with(
-                        "FILESWARM_HOME", folder.resolve(peer).resolve("home").toString())
-                .with("FILESWARM_TRACKER", tracker.url());
+        return runner.with("FILESWARM_HOME", home(peer).toString()).with("FILESWARM_TRACKER", tracker.url());
+    }
+
+    private Path home(String peer) {
+        return folder.resolve(peer).resolve("home");
     }
 
     /** Runs a command that must succeed, and returns its JSON lines. */

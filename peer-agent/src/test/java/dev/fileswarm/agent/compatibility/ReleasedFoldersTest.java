@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -151,8 +151,9 @@ class ReleasedFoldersTest {
 
         cluster.startAgent("zoe");
 
-        await().until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
-                .contains("live 2"));
+        awaitCommand()
+                .until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
+                        .contains("live 2"));
         assertThat(folder.resolve("zoe/srv/startup-checks")).content().endsWith("v2\n");
     }
 }

@@ -64,6 +64,14 @@ class ReleasedHistoryTest {
     }
 
     @Test
+    void status_measures_the_history_without_an_agent() {
+        JsonNode status = cluster.run("edda", "status").getLast();
+
+        assertThat(status.required("running").asBoolean()).isFalse();
+        assertThat(status.requiredAt("/history/since").asString()).isNotEmpty();
+    }
+
+    @Test
     void the_versions_keep_their_messages_and_can_be_compared() {
         cluster.startAgent("edda");
 

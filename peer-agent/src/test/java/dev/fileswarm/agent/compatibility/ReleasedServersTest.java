@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -57,7 +57,7 @@ class ReleasedServersTest {
 
         cluster.startAgent("quin", "subscribe", "pia/engine", "--into", "srv", "--run", SERVER, "--check", CHECK);
 
-        await().until(() -> rows("quin").contains("pia/engine live 2 healthy"));
+        awaitCommand().until(() -> rows("quin").contains("pia/engine live 2 healthy"));
         cluster.stopAgent("quin");
         assertThat(folder.resolve("quin/srv/starts")).hasContent("v1\nv2\nv2");
         // A new verdict needs a switch, which is written here before it begins.
@@ -82,9 +82,10 @@ class ReleasedServersTest {
                         "--check",
                         CHECK + " -a -e seen"));
         try {
-            await().until(() -> cluster.run("ravi", "subscriptions").toString().contains("supervisor was killed"));
+            awaitCommand()
+                    .until(() -> cluster.run("ravi", "subscriptions").toString().contains("supervisor was killed"));
             Files.createFile(folder.resolve("ravi/pod/seen"));
-            await().until(() -> rows("ravi").contains("pia/engine live 2 healthy"));
+            awaitCommand().until(() -> rows("ravi").contains("pia/engine live 2 healthy"));
         } finally {
             sidecar.interrupt();
             sidecar.join();
@@ -99,7 +100,7 @@ class ReleasedServersTest {
 
         cluster.startAgent("sam");
 
-        await().until(() -> rows("sam").contains("pia/engine live 2 healthy"));
+        awaitCommand().until(() -> rows("sam").contains("pia/engine live 2 healthy"));
         cluster.awaitSubscriptions("sam");
         assertThat(rows("sam")).contains("rita/journal:v1 live 1 unchecked");
         assertThat(folder.resolve("sam/srv/current/entry")).hasContent("journal 1");

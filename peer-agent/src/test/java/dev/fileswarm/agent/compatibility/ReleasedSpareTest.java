@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,8 +33,9 @@ class ReleasedSpareTest {
 
             cluster.startAgent("hugo");
 
-            await().until(() -> fields(cluster.run("hugo", "subscriptions"), "subscription", "state", "liveVersion")
-                    .contains("live 3"));
+            awaitCommand()
+                    .until(() -> fields(cluster.run("hugo", "subscriptions"), "subscription", "state", "liveVersion")
+                            .contains("live 3"));
             assertThat(describe(subscribed.resolve("versions/v3"))).isEqualTo(describe(folder.resolve("greta/site")));
             await().untilAsserted(
                             () -> assertThat(subscribed.resolve("versions/v2")).doesNotExist());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.namesIn;
@@ -69,7 +70,7 @@ class ReleasedSyncsTest {
     void a_conflict_copy_is_listed_until_another_writer_deletes_it() throws IOException {
         cluster.startAgent("ines");
 
-        await().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
+        awaitCommand().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
         assertThat(folder.resolve("ines/thesis/notes")).hasContent("notes by ines");
         assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).hasContent("notes by jon");
 

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.compatibility;
 
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.awaitCommand;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -69,9 +69,15 @@ class ReleasedWorkingCopiesTest {
     }
 
     @Test
+    void status_warns_that_a_watch_is_idle_without_an_agent() {
+        assertThat(cluster.commandLine("abe").run("status").err())
+                .containsPattern("changes in \\S+notes are pushed only while an agent runs");
+    }
+
+    @Test
     void a_watch_goes_on_and_serves_its_kept_version() throws IOException {
         cluster.startAgent("abe");
-        await().until(() -> join(watch(), "artifact", "version", "state").equals("abe/notes 3 current"));
+        awaitCommand().until(() -> join(watch(), "artifact", "version", "state").equals("abe/notes 3 current"));
 
         cluster.run("dan", "get", "abe/notes:v2", "--give-up-after", "30");
 
@@ -79,7 +85,7 @@ class ReleasedWorkingCopiesTest {
 
         Files.writeString(folder.resolve("abe/notes/.env"), "PASSWORD=secret");
 
-        await().until(() -> join(watch(), "state", "problem").matches("held .*\\.env.*"));
+        awaitCommand().until(() -> join(watch(), "state", "problem").matches("held .*\\.env.*"));
     }
 
     private JsonNode watch() {
@@ -94,8 +100,9 @@ class ReleasedWorkingCopiesTest {
         cluster.startAgent("cleo");
         cluster.run("dan", "get", "abe/paper/text/draft", "--give-up-after", "30");
 
-        await().until(() -> fields(cluster.run("cleo", "subscriptions"), "subscription", "state", "liveVersion")
-                .contains("live 2"));
+        awaitCommand()
+                .until(() -> fields(cluster.run("cleo", "subscriptions"), "subscription", "state", "liveVersion")
+                        .contains("live 2"));
         assertThat(folder.resolve("cleo/srv/current").toFile().list()).containsExactly("text");
         assertThat(folder.resolve("cleo/srv/current/text/draft")).hasContent("text/draft 2");
         assertThat(folder.resolve("dan/draft")).hasContent("text/draft 2");
