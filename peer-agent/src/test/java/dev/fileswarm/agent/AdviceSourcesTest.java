@@ -28,6 +28,9 @@ class AdviceSourcesTest {
     private static final Pattern COMMAND = Pattern.compile("(?<![\\w/.])fileswarm ");
     private static final Pattern REPETITION = Pattern.compile("(repeat|run) the (same )?command");
 
+    /** A file with neither word, other than in the name of a package, has no advice and is not parsed. */
+    private static final Pattern WORDS = Pattern.compile("fileswarm(?!\\.)|(?<!\\.)command");
+
     /** Classes that handle the program's name itself, or write help, files or the hub gateway's answers. */
     private static final Set<String> VERBATIM_CLASSES = Set.of(
             "Advice",
@@ -88,8 +91,10 @@ class AdviceSourcesTest {
         List<String> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(folder);
                 StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            List<Path> sources =
-                    paths.filter(path -> path.toString().endsWith(".java")).toList();
+            List<Path> sources = new ArrayList<>();
+            for (Path path :
+                    paths.filter(file -> file.toString().endsWith(".java")).toList())
+                if (WORDS.matcher(Files.readString(path)).find()) sources.add(path);
             JavacTask task = (JavacTask) compiler.getTask(
                     null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
             for (CompilationUnitTree unit : task.parse()) {

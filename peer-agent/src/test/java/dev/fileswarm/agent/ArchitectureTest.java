@@ -14,6 +14,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.SourceProblem;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The borders between the agent's packages. */
 @Order(1) // among the longest classes, so it starts first
-class ArchitectureTest {
+public class ArchitectureTest {
     static final String ROOT = "dev.fileswarm.agent";
 
     /** Lowest first. A layer may use only those before it. */
@@ -74,7 +76,7 @@ class ArchitectureTest {
     private static final String MEASURES_HASHING = ROOT + ".content.hash.LaneTrial";
 
     /** The agent's classes, which take seconds to read. The tests of single rules share them. */
-    static final JavaClasses CLASSES = new ClassFileImporter()
+    public static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(ROOT);
 
@@ -133,7 +135,21 @@ class ArchitectureTest {
 
     @Test
     void noPackagesUseEachOtherInACycle() {
-        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().assignedFrom(new Packages()).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** A slice for each package. ArchUnit's {@code matching} would compile its pattern again for every dependency. */
+    private record Packages() implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return name.startsWith(ROOT + ".") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the agent's packages";
+        }
     }
 
     /** Every other class can fail only with an {@code ErrorCode}. */

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static dev.fileswarm.agent.ArchitectureTest.CLASSES;
 import static dev.fileswarm.agent.ArchitectureTest.ROOT;
@@ -26,7 +25,7 @@ class ClassCyclesTest {
     private record TopLevelClasses(String packageName) implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return resideInAPackage(packageName).test(type)
+            return type.getPackageName().equals(packageName)
                     ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
                     : SliceIdentifier.ignore();
         }

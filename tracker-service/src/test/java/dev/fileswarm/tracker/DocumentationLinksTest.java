@@ -3,13 +3,16 @@ package dev.fileswarm.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.commonmark.node.Heading;
@@ -19,13 +22,18 @@ import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.text.TextContentRenderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every relative link in the project's Markdown pages leads to an existing file and heading. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationLinksTest {
     private static final Path ROOT = Path.of("..");
+
+    /** By page, since many links lead to the same one. */
+    private final Map<Path, Set<String>> anchorsByPage = new HashMap<>();
 
     /** The pages at the top level, in each top-level folder and each folder of tests, and anywhere below docs. */
     static List<Path> pages() throws IOException {
@@ -43,7 +51,7 @@ class DocumentationLinksTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void links_resolve(Path page) throws IOException {
+    void links_resolve(Path page) {
         assertThat(brokenLinks(page)).as("broken links in %s", page).isEmpty();
     }
 
@@ -60,7 +68,7 @@ class DocumentationLinksTest {
         assertThat(brokenLinks(page)).containsExactly("#bottom", "other.md#code", "missing.md", "missing.png");
     }
 
-    private static List<String> brokenLinks(Path page) throws IOException {
+    private List<String> brokenLinks(Path page) {
         List<String> broken = new ArrayList<>();
         for (Node node : nodes(page)) {
             if (node instanceof Link link && !resolves(page, link.getDestination())) broken.add(link.getDestination());
@@ -70,16 +78,19 @@ class DocumentationLinksTest {
         return broken;
     }
 
-    private static boolean resolves(Path page, String destination) throws IOException {
+    private boolean resolves(Path page, String destination) {
         URI uri = URI.create(destination);
         if (uri.isAbsolute()) return true;
         Path target = uri.getPath().isEmpty() ? page : page.resolveSibling(uri.getPath());
-        return Files.exists(target)
-                && (uri.getFragment() == null || anchors(target).contains(uri.getFragment()));
+        if (!Files.exists(target)) return false;
+        return uri.getFragment() == null
+                || anchorsByPage
+                        .computeIfAbsent(target.normalize(), DocumentationLinksTest::anchors)
+                        .contains(uri.getFragment());
     }
 
     /** The anchors that GitHub generates: lower case, no punctuation, and a numeric suffix for repeated headings. */
-    private static Set<String> anchors(Path page) throws IOException {
+    private static Set<String> anchors(Path page) {
         Set<String> anchors = new HashSet<>();
         for (Node node : nodes(page)) {
             if (!(node instanceof Heading)) continue;
@@ -95,9 +106,13 @@ class DocumentationLinksTest {
         return anchors;
     }
 
-    private static List<Node> nodes(Path page) throws IOException {
-        return descendants(Parser.builder().build().parse(Files.readString(page)))
-                .toList();
+    private static List<Node> nodes(Path page) {
+        try {
+            return descendants(Parser.builder().build().parse(Files.readString(page)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Stream<Node> descendants(Node parent) {

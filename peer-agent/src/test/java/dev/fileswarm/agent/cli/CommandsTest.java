@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.fileswarm.agent.ArchitectureTest;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.CommandGroup;
@@ -37,14 +36,11 @@ class CommandsTest {
 
     @Test
     void every_declared_command_is_listed() {
-        List<String> declared = new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackagesOf(Commands.class)
-                        .that(JavaClass.Predicates.assignableTo(Command.class))
-                        .stream()
-                        .filter(type -> type.isAnnotatedWith(CommandLine.Command.class))
-                        .map(JavaClass::getName)
-                        .toList();
+        List<String> declared = ArchitectureTest.CLASSES.stream()
+                .filter(type -> type.isAssignableTo(Command.class))
+                .filter(type -> type.isAnnotatedWith(CommandLine.Command.class))
+                .map(JavaClass::getName)
+                .toList();
         List<String> listed = parser(Commands.ALL).getSubcommands().values().stream()
                 .flatMap(command -> CommandGroup.withActions(command.getCommandSpec()))
                 .map(command -> command.userObject().getClass().getName())
