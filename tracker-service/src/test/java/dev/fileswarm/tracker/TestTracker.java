@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.peer.member.Operators;
 import dev.fileswarm.tracker.store.ChangeCounter;
 import java.io.IOException;
@@ -30,6 +31,9 @@ import org.springframework.util.FileSystemUtils;
  * takes the first of these that fits: {@link #shared} (under names of its own), {@link #borrow}, {@link #start}.
  */
 public final class TestTracker implements AutoCloseable {
+    /** The gateway that {@link #sharedSibling} names. */
+    public static final String GATEWAY_URL = "https://files.example/team";
+
     /** The newest first, so that a tracker ends before the one that owns its store. */
     private static final Deque<TestTracker> CLOSED_AT_EXIT = new ConcurrentLinkedDeque<>();
 
@@ -70,10 +74,11 @@ public final class TestTracker implements AutoCloseable {
         return shared;
     }
 
-    /** A second tracker on the store of {@link #shared}. It trusts 127.0.0.1 as a proxy. */
+    /** A second tracker on the store of {@link #shared}. It trusts 127.0.0.1 as a proxy, and names a gateway. */
     public static synchronized TestTracker sharedSibling() {
         if (sharedSibling == null)
-            sharedSibling = closedAtExit(shared().another(Map.of("fileswarm.access.trusted-proxies", "127.0.0.1")));
+            sharedSibling = closedAtExit(shared().another(Map.of(
+                    "fileswarm.access.trusted-proxies", "127.0.0.1", Gateway.URL_PROPERTY, GATEWAY_URL)));
         return sharedSibling;
     }
 

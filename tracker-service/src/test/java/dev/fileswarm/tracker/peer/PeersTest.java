@@ -37,6 +37,11 @@ class PeersTest {
         return TestTracker.shared();
     }
 
+    /** Another tracker on the same store. */
+    TestTracker sibling() {
+        return TestTracker.sharedSibling();
+    }
+
     @Test
     void a_registered_peer_is_online_and_found_in_any_case_of_letters() {
         TestPeer ann = TestPeer.unregistered(api(), TestPeer.freshName("Ann"));
@@ -179,12 +184,11 @@ class PeersTest {
         Map<String, Object> answer = ann.signIn("sign-in", ann.challenge("sign-in"), 42_000, 0);
         api().post("/api/v1/sessions", answer).is(201);
         api().post("/api/v1/sessions", answer).isProblem(400, "challenge-used");
-        try (TestTracker other = tracker().another(Map.of())) {
-            other.api().post("/api/v1/sessions", answer).isProblem(400, "challenge-used");
-            Api.Answer challenge = ann.at(other.api()).challenge("sign-in").is(201);
-            api().post("/api/v1/sessions", ann.signIn("sign-in", challenge, 42_000, 0))
-                    .is(201);
-        }
+        TestTracker other = sibling();
+        other.api().post("/api/v1/sessions", answer).isProblem(400, "challenge-used");
+        Api.Answer challenge = ann.at(other.api()).challenge("sign-in").is(201);
+        api().post("/api/v1/sessions", ann.signIn("sign-in", challenge, 42_000, 0))
+                .is(201);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.gateway.Gateway;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import picocli.CommandLine;
 
 /** The operator names a gateway, and the tracker tells its clients. */
 class GatewayUrlTest {
-    private static final String URL = "https://files.example/team";
+    private static final String URL = TestTracker.GATEWAY_URL;
 
     @Test
     void the_option_overrides_the_variable() {
@@ -55,10 +54,9 @@ class GatewayUrlTest {
         assertThat(TestTracker.shared().api().get("/api/v1/tracker").json().has("gatewayUrl"))
                 .isFalse();
 
-        try (TestTracker tracker = TestTracker.start(Map.of(Gateway.URL_PROPERTY, URL))) {
-            assertThat(tracker.api().get("/api/v1/tracker").text("gatewayUrl")).isEqualTo(URL);
-            assertThat(tracker.api().get("/openapi").at("/info/description")).contains("<" + URL + "/>");
-        }
+        Api api = TestTracker.sharedSibling().api();
+        assertThat(api.get("/api/v1/tracker").text("gatewayUrl")).isEqualTo(URL);
+        assertThat(api.get("/openapi").at("/info/description")).contains("<" + URL + "/>");
     }
 
     @Test
