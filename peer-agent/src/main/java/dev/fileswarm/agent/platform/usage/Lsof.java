@@ -165,11 +165,12 @@ public final class Lsof {
         Timeout last = timeouts.get(search);
         if (last != null && (!last.run().isDone() || clock.nanos() - last.nanos() < PAUSE.toNanos()))
             throw new IOException(tooSlow());
+        long deadlineNanos = clock.nanos() + limit.toNanos();
         CompletableFuture<ProcessHandle> started = new CompletableFuture<>();
         FutureTask<String> run = new FutureTask<>(() -> execute(arguments, started));
         Thread.ofPlatform().daemon().name("fileswarm-lsof").start(run);
         try {
-            return run.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return await(run, deadlineNanos);
         } catch (TimeoutException e) {
             timeouts.put(search, new Timeout(run, clock.nanos()));
             throw new IOException(tooSlow(), e);
@@ -178,6 +179,17 @@ public final class Lsof {
         } finally {
             // Unlike Process.destroyForcibly, this does not close the stream that the other thread is reading.
             var _ = started.thenAccept(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private String await(FutureTask<String> run, long deadlineNanos)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        while (true) {
+            try {
+                return run.get(deadlineNanos - clock.nanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (clock.nanos() - deadlineNanos >= 0) throw e;
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.PausedWriter;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Scripts stand in for an {@code lsof} that is slow, broken, or the one of macOS. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LsofTest {
-    private static final Duration SHORT = Duration.ofSeconds(1);
-    private static final Duration AMPLE = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final String TOO_SLOW = "lsof did not answer within 1 s";
     private static final String REAL = "PATH=/usr/sbin:$PATH exec lsof \"$@\"";
     private static final String LIST_CALLER =
@@ -49,13 +50,13 @@ class LsofTest {
     @ValueSource(strings = {"exit 0", "exit 1", "echo please install me", "exec yes", LIST_CALLER + "kill -9 $$"})
     @Needs(Ability.POSIX_PROGRAMS)
     void an_empty_endless_or_interrupted_list_is_not_believed(String script) throws IOException {
-        assertUnknown(new PosixFileUsage(standIn(AMPLE, script)), "lsof gives no usable answer");
+        assertUnknown(new PosixFileUsage(standIn(script)), "lsof gives no usable answer");
     }
 
     @Test
     @Needs(Ability.POSIX_PROGRAMS)
     void a_slow_lsof_is_killed_and_is_tried_again_after_a_pause() throws IOException {
-        Lsof lsof = standIn(SHORT, "[ -e pid ] || { echo $$ > pid; exec sleep 600; }\n" + LIST_CALLER);
+        Lsof lsof = standIn("[ -e pid ] || { echo $$ > pid; : > hangs; exec sleep 600; }\n" + LIST_CALLER);
 
         assertUnknown(new PosixFileUsage(lsof), TOO_SLOW);
         await().until(() -> recordedProcess().isEmpty());
@@ -69,7 +70,7 @@ class LsofTest {
     @Test
     @Needs(Ability.POSIX_PROGRAMS)
     void an_lsof_that_cannot_be_killed_blocks_no_caller_and_gets_no_successor() throws IOException {
-        Lsof lsof = standIn(SHORT, "[ -e pid ] || { sleep 600 & echo $! > pid; wait; }\n" + LIST_CALLER);
+        Lsof lsof = standIn("[ -e pid ] || { sleep 600 & echo $! > pid; : > hangs; wait; }\n" + LIST_CALLER);
         try {
             assertUnknown(new PosixFileUsage(lsof), TOO_SLOW);
             assertThat(problemAfterPause(lsof)).contains(TOO_SLOW);
@@ -84,7 +85,7 @@ class LsofTest {
     @Test
     @Needs(Ability.POSIX_PROGRAMS)
     void one_call_without_file_names_answers_all_questions() throws IOException {
-        FileUsage usage = new PosixFileUsage(standIn(AMPLE, LIST_CALLER));
+        FileUsage usage = new PosixFileUsage(standIn(LIST_CALLER));
         assertThat(folder.resolve("calls")).doesNotExist();
 
         for (String name : List.of("a", "b")) {
@@ -104,7 +105,7 @@ class LsofTest {
     void only_the_expected_files_are_asked_about() throws IOException {
         Path written = Files.createFile(folder.resolve("written"));
         Path idle = Files.createFile(folder.resolve("idle"));
-        FileUsage usage = new PosixFileUsage(standIn(AMPLE, REAL));
+        FileUsage usage = new PosixFileUsage(standIn(REAL));
         usage.expect(Stream.of(written, folder.resolve("missing"), idle));
 
         try (PausedWriter _ = new PausedWriter(written)) {
@@ -120,8 +121,7 @@ class LsofTest {
     void a_file_that_lsof_has_skipped_is_not_taken_for_unused() throws IOException {
         Path listed = Files.createFile(folder.resolve("listed"));
         Path skipped = Files.createFile(folder.resolve("skipped"));
-        FileUsage usage =
-                new PosixFileUsage(standIn(AMPLE, "[ $4 = -b ] && exit 1\nset -- -F0pcfatDin listed\n" + REAL));
+        FileUsage usage = new PosixFileUsage(standIn("[ $4 = -b ] && exit 1\nset -- -F0pcfatDin listed\n" + REAL));
         usage.expect(Stream.of(listed, skipped));
 
         assertThat(usage.isOpenForWriting(listed)).isEqualTo(Answer.NO);
@@ -132,7 +132,7 @@ class LsofTest {
     @Needs(Ability.POSIX_PROGRAMS)
     void all_processes_are_listed_if_the_search_for_named_files_hangs() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
-        Lsof lsof = standIn(Duration.ofSeconds(2), "[ $4 = -b ] || exec sleep 600\n" + LIST_CALLER);
+        Lsof lsof = standIn("[ $4 = -b ] || { : > hangs; exec sleep 600; }\n" + LIST_CALLER);
 
         for (int pass = 0; pass < 2; pass++) {
             FileUsage usage = new PosixFileUsage(lsof);
@@ -147,7 +147,7 @@ class LsofTest {
     void too_many_files_for_a_command_line_are_found_in_one_listing() throws IOException {
         List<Path> files = new ArrayList<>();
         for (int i = 0; i <= PosixFileUsage.MAX_EXPECTED; i++) files.add(Files.createFile(folder.resolve("f" + i)));
-        FileUsage usage = new PosixFileUsage(standIn(AMPLE, LIST_CALLER));
+        FileUsage usage = new PosixFileUsage(standIn(LIST_CALLER));
         usage.expect(files.stream());
 
         assertThat(files).allMatch(file -> usage.isOpenForWriting(file) == Answer.NO);
@@ -167,7 +167,7 @@ class LsofTest {
                 folder.resolve("output"),
                 "p7|cMy App|\nftxt|a |" + fields + "f4|au|" + fields + "f5|au|tKQUEUE|ncount=0|\n");
 
-        FileUsage usage = new PosixFileUsage(standIn(AMPLE, LIST_CALLER + "tr '|' '\\000' < output; exit 1"));
+        FileUsage usage = new PosixFileUsage(standIn(LIST_CALLER + "tr '|' '\\000' < output; exit 1"));
 
         assertThat(usage.isOpenForWriting(file)).isEqualTo(Answer.YES);
         assertThat(usage.isMappedForWriting(file)).isEqualTo(Answer.YES);
@@ -194,13 +194,26 @@ class LsofTest {
     }
 
     /** Another process writes the script. If this one did, a child that it starts meanwhile could keep the file busy. */
-    private Lsof standIn(Duration limit, String script) throws IOException {
+    private Lsof standIn(String script) throws IOException {
         String program = folder.resolve("lsof").toString();
         String text = "#!/bin/sh\ncd \"${0%/*}\"\nprintf '%s\\n' \"$*\" >> calls\n" + script;
         Process writer = new ProcessBuilder(
                         "sh", "-c", "printf '%s\\n' \"$1\" > \"$0\" && chmod +x \"$0\"", program, text)
                 .start();
         assertThat(writer.onExit().join().exitValue()).isZero();
-        return new Lsof(program, limit, clock);
+        return new Lsof(program, LIMIT, new ScriptClock());
+    }
+
+    /** Passes the time limit only once the script has created the file {@code hangs}, however slowly the script runs. */
+    private final class ScriptClock implements Clock {
+        @Override
+        public long nanos() {
+            return clock.nanos() + (Files.exists(folder.resolve("hangs")) ? LIMIT.toNanos() : 0);
+        }
+
+        @Override
+        public Instant now() {
+            return Instant.EPOCH.plusNanos(nanos());
+        }
     }
 }
