@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TrackerClientTest {
     private static final CallPolicy FAST = new CallPolicy(
-            3, Duration.ofMillis(5), Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(5));
+            3, Duration.ofMillis(5), Duration.ofSeconds(2), Duration.ofMinutes(1), Duration.ofMinutes(1));
     private static final PeerName ALICE = new PeerName("Alice");
     private static final ContentId CONTENT = content(1, 1_000_000);
 

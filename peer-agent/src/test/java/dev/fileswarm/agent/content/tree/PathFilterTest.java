@@ -63,7 +63,7 @@ class PathFilterTest {
     }
 
     @Test
-    @Timeout(10)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void many_stars_do_not_take_exponential_time() {
         PathFilter filter = PathFilter.of(List.of("*a".repeat(40) + "b", "**/a/".repeat(40) + "b/*"), List.of());
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Isolated("replaces the JVM's default proxy selector")
 class TrackerRouteTest {
     private static final CallPolicy ONE_TRY =
-            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(5));
+            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1));
 
     @ParameterizedTest
     @EnumSource(names = {"HTTP", "SOCKS"})

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker.presence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TestSigner;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class EventFeedTest {
     private static final CallPolicy ONE_TRY =
-            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(5));
+            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1));
 
     private FakeTracker fake;
     private TrackerClient client;
@@ -127,10 +128,12 @@ class EventFeedTest {
     @Test
     void the_next_address_is_asked_where_one_does_not_answer() throws Exception {
         client.close();
-        client = client("http://127.0.0.1:1", fake.url());
-        begin();
-        assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
-        assertThat(next()).isEqualTo(new FeedEvent.Opened(false, false));
+        try (ClosedPort closed = new ClosedPort()) {
+            client = client(closed.url(), fake.url());
+            begin();
+            assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
+            assertThat(next()).isEqualTo(new FeedEvent.Opened(false, false));
+        }
     }
 
     @Test

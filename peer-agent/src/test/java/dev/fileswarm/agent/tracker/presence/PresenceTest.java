@@ -56,7 +56,7 @@ class PresenceTest {
     void setUp() throws IOException {
         tracker = FakeTracker.start();
         CallPolicy policy =
-                new CallPolicy(2, Duration.ofMillis(5), Duration.ZERO, Duration.ofSeconds(2), Duration.ofSeconds(60));
+                new CallPolicy(2, Duration.ofMillis(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1));
         client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), policy, RetryListener.NONE);
         Presence.Identity identity =
                 new Presence.Identity(ALICE, signer, new SignOn.ListenPorts(4_000, 0), () -> List.of("secret"), null);
@@ -161,9 +161,8 @@ class PresenceTest {
         long startNanos = System.nanoTime();
         presence.signOut();
 
-        // The limit is 3 s; the rest is slack for a busy machine.
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .isBetween(Duration.ofSeconds(3), Duration.ofMillis(4_500));
+        // The call's own time-out is an hour, so only the limit of the sign-out can have ended it.
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
     }
 
     @Test

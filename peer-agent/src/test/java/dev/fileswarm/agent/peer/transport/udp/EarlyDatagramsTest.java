@@ -3,6 +3,7 @@ package dev.fileswarm.agent.peer.transport.udp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.time.HandSetClock;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -60,7 +61,8 @@ class EarlyDatagramsTest {
 
     @Test
     void what_comes_before_the_lane_is_open_is_heard_as_soon_as_it_is() throws Exception {
-        try (LanePair pair = new LanePair(DatagramSettings.standard(), true)) {
+        // While the clock stands still, the early datagram neither expires nor is sent again.
+        try (LanePair pair = new LanePair(DatagramSettings.standard(), new HandSetClock(), true)) {
             pair.awaitOpen();
 
             // Compares bytes, because a sender skips packet numbers at random, and those count as missed packets.

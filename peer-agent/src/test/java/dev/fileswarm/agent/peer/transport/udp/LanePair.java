@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.StallFreeClock;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneListener;
 import dev.fileswarm.agent.peer.transport.Lanes;
@@ -18,8 +19,8 @@ import java.util.concurrent.CountDownLatch;
 final class LanePair implements AutoCloseable {
     private final Random random = new Random(11);
     private final CountDownLatch opened = new CountDownLatch(2);
-    final Traffic giverTraffic = new Traffic(Clock.system());
-    final Traffic takerTraffic = new Traffic(Clock.system());
+    final Traffic giverTraffic;
+    final Traffic takerTraffic;
     final DatagramTransport giverTransport;
     final DatagramTransport takerTransport;
     final long giverId; // what the giver's datagrams begin with
@@ -27,14 +28,16 @@ final class LanePair implements AutoCloseable {
     final Lane taker;
 
     LanePair(DatagramSettings settings) throws IOException {
-        this(settings, false);
+        this(settings, new StallFreeClock(), false);
     }
 
     /** @param isTakerLate whether the taker opens its lane when something came for it already */
-    LanePair(DatagramSettings settings, boolean isTakerLate) throws IOException {
+    LanePair(DatagramSettings settings, Clock clock, boolean isTakerLate) throws IOException {
+        giverTraffic = new Traffic(clock);
+        takerTraffic = new Traffic(clock);
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        giverTransport = DatagramTransport.open(loopback, 0, 0, settings, Clock.system(), giverTraffic);
-        takerTransport = DatagramTransport.open(loopback, 0, 0, settings, Clock.system(), takerTraffic);
+        giverTransport = DatagramTransport.open(loopback, 0, 0, settings, clock, giverTraffic);
+        takerTransport = DatagramTransport.open(loopback, 0, 0, settings, clock, takerTraffic);
         byte[] material = material();
         giverId = ByteBuffer.wrap(material).getLong(Sealing.KEY_BYTES + Sealing.NONCE_BYTES);
         giver = giverTransport.open(material, true, addressOf(takerTransport), new Listener());
