@@ -33,8 +33,7 @@ public class PeerMemory {
     private final List<Remembered<?, ?>> all = new CopyOnWriteArrayList<>();
 
     /** When each peer changed last, by its lower-case name; what was asked before a change is void, also while it is under way. */
-    private final Cache<String, Long> changedNanos =
-            Caches.builder().expireAfterWrite(BELIEVED.multipliedBy(2)).build();
+    private final Cache<String, Long> changedNanos;
 
     private final LongSupplier nanoTime;
     private volatile long missedNanos;
@@ -45,6 +44,10 @@ public class PeerMemory {
 
     PeerMemory(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.changedNanos = Caches.builder()
+                .ticker(nanoTime::getAsLong)
+                .expireAfterWrite(BELIEVED.multipliedBy(2))
+                .build();
         this.missedNanos = nanoTime.getAsLong() - 1;
     }
 

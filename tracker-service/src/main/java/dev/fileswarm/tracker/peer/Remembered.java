@@ -42,10 +42,7 @@ public final class Remembered<K, V> {
     private final Predicate<V> lasting;
     private final Function<List<K>, List<V>> question;
     private final Together<K, V> together;
-    private final Cache<K, Answer<V>> answers = Caches.builder()
-            .maximumSize(MOST)
-            .expireAfterWrite(PeerMemory.BELIEVED)
-            .build();
+    private final Cache<K, Answer<V>> answers;
 
     Remembered(
             PeerMemory memory,
@@ -53,6 +50,11 @@ public final class Remembered<K, V> {
             Predicate<V> lasting,
             Function<List<K>, List<V>> question) {
         this.memory = memory;
+        this.answers = Caches.builder()
+                .ticker(memory::now)
+                .maximumSize(MOST)
+                .expireAfterWrite(PeerMemory.BELIEVED)
+                .build();
         this.about = about;
         this.lasting = lasting;
         this.question = question;

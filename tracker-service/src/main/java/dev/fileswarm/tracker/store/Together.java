@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Asks the store one question for many threads. Whoever comes first asks at once; those who come while that is under way
@@ -28,6 +29,7 @@ import java.util.function.Function;
 public final class Together<A, R> {
     private final int most;
     private final long restNanos;
+    private final LongSupplier nanoTime;
     private final Function<List<A>, List<R>> question;
 
     /** Guards what follows. */
@@ -48,10 +50,15 @@ public final class Together<A, R> {
 
     /** @param rest how long after one question the next may begin */
     public Together(int atOnce, int most, Duration rest, Function<List<A>, List<R>> question) {
+        this(atOnce, most, rest, System::nanoTime, question);
+    }
+
+    Together(int atOnce, int most, Duration rest, LongSupplier nanoTime, Function<List<A>, List<R>> question) {
+        this.nanoTime = nanoTime;
         this.free = atOnce;
         this.most = most;
         this.restNanos = rest.toNanos();
-        this.lastNanos = System.nanoTime() - restNanos;
+        this.lastNanos = nanoTime.getAsLong() - restNanos;
         this.question = question;
     }
 
@@ -90,7 +97,7 @@ public final class Together<A, R> {
         lock.lock();
         try {
             while (some.size() < most && !waiting.isEmpty()) some.add(waiting.remove());
-            lastNanos = System.nanoTime();
+            lastNanos = nanoTime.getAsLong();
         } finally {
             lock.unlock();
         }
@@ -101,7 +108,7 @@ public final class Together<A, R> {
         if (restNanos == 0 || Thread.currentThread().isInterrupted()) return 0;
         lock.lock();
         try {
-            return lastNanos + restNanos - System.nanoTime();
+            return lastNanos + restNanos - nanoTime.getAsLong();
         } finally {
             lock.unlock();
         }

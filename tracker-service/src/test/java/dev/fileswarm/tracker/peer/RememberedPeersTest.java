@@ -10,11 +10,10 @@ import com.mongodb.event.CommandStartedEvent;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.query.Query;
 import org.springframework.data.mongodb.core.query.Update;
@@ -36,9 +36,6 @@ import org.springframework.data.mongodb.core.query.Update;
 class RememberedPeersTest {
     /** How often the first tracker has asked its store whose a token is, or who has blocked whom. */
     private static final LongAdder QUESTIONS = new LongAdder();
-
-    /** Of the feed, on a machine that is busy. */
-    private static final Duration MOMENT = Duration.ofSeconds(3);
 
     private static final int MANY = 200;
 
@@ -62,6 +59,18 @@ class RememberedPeersTest {
         }
     }
 
+    /** Nothing expires from this memory until a test advances it, so only the feed can make the tracker ask again. */
+    @Configuration(proxyBeanMethods = false)
+    static class StoppedMemory {
+        private final AtomicLong nanos = new AtomicLong();
+
+        @Bean
+        @Primary
+        PeerMemory stoppedMemory() {
+            return new PeerMemory(nanos::incrementAndGet); // the memory orders changes and questions by their times
+        }
+    }
+
     TestTracker tracker() {
         return TestTracker.start(Map.of(), Counting.class);
     }
@@ -69,7 +78,7 @@ class RememberedPeersTest {
     @BeforeAll
     void start() {
         one = tracker();
-        two = one.another(Map.of());
+        two = TestTracker.startOn(one.property("spring.mongodb.uri"), Map.of(), StoppedMemory.class);
     }
 
     @AfterAll
@@ -105,8 +114,8 @@ class RememberedPeersTest {
         one.api().as(ann.token()).delete("/api/v1/sessions/current").is(204);
         heartbeat(one, ann).isProblem(401, "not-signed-in");
         assertThat(isOnline(one, ben, ann)).isFalse();
-        within(MOMENT, "the token is refused", () -> heartbeat(two, ann).status() == 401);
-        within(MOMENT, "ann is offline", () -> !isOnline(two, ben, ann));
+        await("the token is refused").until(() -> heartbeat(two, ann).status() == 401);
+        await("ann is offline").until(() -> !isOnline(two, ben, ann));
     }
 
     @Test
@@ -116,7 +125,7 @@ class RememberedPeersTest {
         operator.delete("/api/v1/peers/" + ben.name()).is(204);
         for (TestPeer peer : new TestPeer[] {ann, ben}) {
             heartbeat(one, peer).isProblem(401, "not-signed-in");
-            within(MOMENT, "the token is refused", () -> heartbeat(two, peer).status() == 401);
+            await("the token is refused").until(() -> heartbeat(two, peer).status() == 401);
         }
     }
 
@@ -124,24 +133,23 @@ class RememberedPeersTest {
     void a_token_is_refused_within_seconds_also_where_the_tracker_that_ended_it_told_nobody() {
         Query anns = Query.query(where("peer").is(ann.name()));
         one.bean(MongoOperations.class).updateMulti(anns, Update.update("endedAt", Instant.now()), "tokens");
-        within(
-                PeerMemory.BELIEVED.plus(MOMENT),
-                "the token is refused",
-                () -> heartbeat(two, ann).status() == 401);
+        two.bean(StoppedMemory.class).nanos.addAndGet(PeerMemory.BELIEVED.toNanos());
+
+        heartbeat(two, ann).isProblem(401, "not-signed-in");
     }
 
     @Test
     void blocks_and_messages_made_at_one_are_seen_at_the_other() {
         one.api().as(ann.token()).put("/api/v1/blocks/" + ben.name()).is(201);
         assertThat(isOnline(one, ben, ann)).isFalse();
-        within(MOMENT, "ann looks offline to ben", () -> !isOnline(two, ben, ann));
+        await("ann looks offline to ben").until(() -> !isOnline(two, ben, ann));
         assertThat(isOnline(two, ann, ann)).isTrue();
         one.api()
                 .as(ann.token())
                 .post("/api/v1/messages", body("to", ben.name(), "text", "hello"))
                 .is(201);
         assertThat(waiting(one)).isOne();
-        within(MOMENT, "ben hears of the message", () -> waiting(two) == 1);
+        await("ben hears of the message").until(() -> waiting(two) == 1);
     }
 
     private int waiting(TestTracker tracker) {
@@ -160,11 +168,5 @@ class RememberedPeersTest {
                 .json()
                 .path("online")
                 .asBoolean();
-    }
-
-    private static void within(Duration time, String what, Callable<Boolean> condition) {
-        long start = System.nanoTime();
-        await(what).until(condition);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(time);
     }
 }

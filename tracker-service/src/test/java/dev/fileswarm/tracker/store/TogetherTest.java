@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,12 +65,20 @@ class TogetherTest {
 
     @Test
     void after_a_question_the_next_rests_and_takes_along_who_comes_meanwhile() throws Exception {
-        Together<Integer, Integer> together = new Together<>(1, 10, Duration.ofSeconds(3), this::doubled);
+        Duration rest = Duration.ofMillis(10);
+        AtomicLong nanos = new AtomicLong();
+        Together<Integer, Integer> together = new Together<>(1, 10, rest, nanos::get, this::doubled);
         together.ask(0);
         try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> answers = IntStream.rangeClosed(1, 3)
                     .mapToObj(number -> pool.submit(() -> together.ask(number)))
                     .toList();
+            try {
+                await("one rests, and two wait behind it").until(() -> together.waiting() == 2);
+                assertThat(asked).hasSize(1);
+            } finally {
+                nanos.addAndGet(rest.toNanos());
+            }
             for (int i = 0; i < 3; i++) assertThat(answers.get(i).get()).isEqualTo(2 * (i + 1));
         }
         assertThat(asked).hasSize(2).element(1).asInstanceOf(LIST).containsExactlyInAnyOrder(1, 2, 3);
