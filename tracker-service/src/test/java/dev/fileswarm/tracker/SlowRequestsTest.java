@@ -209,7 +209,8 @@ class SlowRequestsTest {
     }
 
     private static void isRefused(List<String> headers) throws IOException {
-        RawHttp.Answer answer = RawHttp.send(tracker.url(), RawHttp.request("GET", "/api/v1/tracker", headers, null));
+        RawHttp.Answer answer =
+                RawHttp.send(TestTracker.shared().url(), RawHttp.request("GET", "/api/v1/tracker", headers, null));
         assertThat(answer.type()).isEqualTo("application/problem+json");
         assertThat(answer.status()).as(answer.body()).isEqualTo(431);
         assertThat(answer.body()).contains("\"headers-too-large\"", "16 KiB or 100 lines");
@@ -218,18 +219,19 @@ class SlowRequestsTest {
     @Test
     void others_are_served_while_many_are_slow() throws IOException {
         List<Socket> slow = new ArrayList<>();
-        try {
+        // With the default limits, the slow ones stay and the others are not cut off.
+        try (TestTracker patient = TestTracker.borrow()) {
             for (int i = 0; i < 300; i++) {
                 Socket socket =
-                        new Socket(tracker.url().getHost(), tracker.url().getPort());
+                        new Socket(patient.url().getHost(), patient.url().getPort());
                 slow.add(socket);
                 send(
                         socket,
                         "POST /api/v1/peers HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
                                 + "Content-Length: 100\r\n\r\n{");
             }
-            tracker.api().get("/api/v1/tracker").is(200);
-            TestPeer.registered(tracker.api(), "in-between");
+            patient.api().get("/api/v1/tracker").is(200);
+            TestPeer.registered(patient.api(), "in-between");
         } finally {
             for (Socket socket : slow) socket.close();
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.gateway.Gateway;
+import dev.fileswarm.tracker.limit.BoundedHttp;
 import dev.fileswarm.tracker.peer.member.Operators;
 import dev.fileswarm.tracker.store.ChangeCounter;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.springframework.aot.AotDetector;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -153,6 +156,12 @@ public final class TestTracker implements AutoCloseable {
         return context.getBean(type);
     }
 
+    /** Changes {@code fileswarm.limits.head-time}, also for open connections, and lifts the limit of connections. */
+    public void limitHeadTime(Duration time) {
+        TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) context).getWebServer();
+        ((BoundedHttp) server.getTomcat().getConnector().getProtocolHandler()).bound(time, Long.MAX_VALUE, _ -> null);
+    }
+
     public String property(String name) {
         return context.getEnvironment().getProperty(name);
     }
@@ -227,8 +236,9 @@ public final class TestTracker implements AutoCloseable {
         try {
             Path folder = Files.createTempDirectory("fileswarm-tracker-test");
             EmbeddedStore store = EmbeddedStore.open(folder);
+            // With the default of 4 s, a stall of the machine during the first connection would fail the start.
             return new Store(
-                    store.connectionString() + "/fileswarm",
+                    store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=30000",
                     List.of(store, () -> FileSystemUtils.deleteRecursively(folder)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

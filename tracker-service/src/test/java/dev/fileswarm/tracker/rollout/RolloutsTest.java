@@ -445,11 +445,17 @@ class RolloutsTest extends RolloutFixture {
         TestPeer web = subscriber("web");
         start(2, TOGETHER).report(web, "failed");
 
-        assertThat(new Api(tracker().managementUrl())
-                        .get("/actuator/prometheus")
-                        .is(200)
-                        .response()
-                        .body())
+        Api management = new Api(tracker().managementUrl());
+        String metrics = await("the store answers a scrape in time")
+                .until(
+                        () -> management
+                                .get("/actuator/prometheus")
+                                .is(200)
+                                .response()
+                                .body(),
+                        text -> text.lines().noneMatch(line -> line.matches("fileswarm_(subscriber|rollouts).* NaN")));
+
+        assertThat(metrics)
                 .containsPattern("\nfileswarm_subscribers [1-9]")
                 .containsPattern("\nfileswarm_rollouts\\{phase=\"halted\"} [1-9]")
                 .containsPattern("\nfileswarm_subscriber_states\\{state=\"failed\"} [1-9]")

@@ -18,6 +18,7 @@ class EphemeralSubscribersTest {
     @Test
     void a_rollout_drops_one_that_has_left_and_halts_when_the_lease_of_a_canary_ends() {
         try (TestTracker tracker = TestTracker.start(Map.of())) {
+            tracker.clock().stop(); // or a stall between two sweeps would count as an outage
             TestInvitation invitation = TestInvitation.create(tracker, "ephemeral", true, "uses", 2);
             TestPeer web = TestPeer.registered(tracker.api(), "web");
             TestPeer stopped = invitation.join("stopped");

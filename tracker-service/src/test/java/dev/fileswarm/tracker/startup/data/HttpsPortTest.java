@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -20,11 +21,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a tracker with HTTPS says to those who speak something else, and how long it waits for what never becomes a request. */
 class HttpsPortTest {
+    private static final Duration NEVER = Duration.ofHours(1);
+    private static final Duration HEAD_TIME = Duration.ofMillis(500);
     private static final int TRICKLE_MILLIS = 20;
     private static final int MAX_TRICKLES = 1_000;
 
@@ -53,11 +57,14 @@ class HttpsPortTest {
                 own.privateKey().toUri(),
                 "management.server.ssl.enabled",
                 false,
-                // a handshake that nobody holds up takes more than a second on a busy machine
                 "server.tomcat.connection-timeout",
-                "4s",
-                "fileswarm.limits.head-time",
-                "2s"));
+                NEVER));
+    }
+
+    /** No time runs out until a test has reached the point where it trickles. */
+    @BeforeEach
+    void bePatient() {
+        tracker.limitHeadTime(NEVER);
     }
 
     @AfterAll
@@ -97,6 +104,7 @@ class HttpsPortTest {
     }
 
     private static void trickleUntilTheEnd(Socket socket) throws IOException {
+        tracker.limitHeadTime(HEAD_TIME);
         socket.setSoTimeout(TRICKLE_MILLIS);
         try {
             for (int i = 0; i < MAX_TRICKLES; i++) {
