@@ -40,7 +40,7 @@ abstract class LaneFixture {
     }
 
     TestPeer peer(String name) throws IOException {
-        return peer(name, TcpSettings.standard());
+        return peer(name, TestPeer.PATIENT);
     }
 
     TestPeer peer(String name, TcpSettings tcp) throws IOException {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.StallFreeClock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Lanes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.Traffic;
-import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.transport.tcp.TcpTransport;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
@@ -41,8 +41,8 @@ class LeftNetworkTest {
     void start() throws IOException {
         bob = new TestPeer(cluster, "bob", folder);
         PeerIdentity identity = PeerIdentity.generate();
-        TcpTransport transport = new TcpTransport(
-                identity, TcpSettings.standard(), timers, new Traffic(Clock.system()), address -> look());
+        TcpTransport transport =
+                new TcpTransport(identity, TestPeer.PATIENT, timers, new Traffic(Clock.system()), address -> look());
         pool = new PeerPool(
                 cluster.membership("alice", identity),
                 name -> false,
@@ -52,7 +52,7 @@ class LeftNetworkTest {
                 Lanes.NONE,
                 events,
                 PoolSettings.standard("test", Compression.AUTO),
-                Clock.system(),
+                new StallFreeClock(),
                 timers);
     }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.session.SessionTimes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.peer.transport.tcp.RawTls;
-import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
@@ -63,18 +63,11 @@ class PeerPoolLinksTest {
 
     @Test
     void aLinkFromANamesPreviousHolderDoesNotEndTheDialToItsNewHolder() throws Exception {
-        PeerIdentity identity = PeerIdentity.generate();
-        TcpSettings patient = new TcpSettings(Duration.ofMinutes(10), Duration.ofMinutes(10), 128, 100);
         MemorySource source = new MemorySource(1, MIB);
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 TestPeer bob = new TestPeer(cluster, "bob", folder);
                 TestPeer reinstalled = new TestPeer(cluster, "bob", folder);
-                TestPeer alice = new TestPeer(
-                        cluster.membership("alice", identity),
-                        folder,
-                        identity,
-                        PoolSettings.standard("test", Compression.AUTO),
-                        patient)) {
+                TestPeer alice = new TestPeer(cluster, "alice", folder)) {
             alice.share(source);
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
             FutureTask<RemotePeer> dial = new FutureTask<>(
@@ -141,16 +134,9 @@ class PeerPoolLinksTest {
 
     @Test
     void anAddressThatDoesNotAnswerDoesNotHoldUpTheOthers() throws Exception {
-        PeerIdentity identity = PeerIdentity.generate();
-        TcpSettings patient = new TcpSettings(Duration.ofMinutes(10), Duration.ofMinutes(10), 128, 100);
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 TestPeer bob = new TestPeer(cluster, "bob", folder);
-                TestPeer alice = new TestPeer(
-                        cluster.membership("alice", identity),
-                        folder,
-                        identity,
-                        PoolSettings.standard("test", Compression.AUTO),
-                        patient)) {
+                TestPeer alice = new TestPeer(cluster, "alice", folder)) {
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
             RemotePeer remote =
                     alice.pool.connect(new PeerName("bob"), bob.identity.key(), List.of(nobody, nobody, bob.address()));
@@ -235,16 +221,9 @@ class PeerPoolLinksTest {
 
     @Test
     void whoWaitsForAnothersDiallingDialsItselfWhenThatIsInterrupted() throws Exception {
-        PeerIdentity identity = PeerIdentity.generate();
-        TcpSettings patient = new TcpSettings(Duration.ofMinutes(10), Duration.ofMinutes(10), 128, 100);
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 TestPeer bob = new TestPeer(cluster, "bob", folder);
-                TestPeer alice = new TestPeer(
-                        cluster.membership("alice", identity),
-                        folder,
-                        identity,
-                        PoolSettings.standard("test", Compression.AUTO),
-                        patient)) {
+                TestPeer alice = new TestPeer(cluster, "alice", folder)) {
             PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
             FutureTask<RemotePeer> first = new FutureTask<>(
                     () -> alice.pool.connect(new PeerName("bob"), bob.identity.key(), List.of(nobody)));
@@ -262,14 +241,23 @@ class PeerPoolLinksTest {
     @Test
     void aLinkThatNobodyNeedsIsClosedAndOneThatIsNeededStays() throws Exception {
         MemorySource source = new MemorySource(1, MIB);
+        PeerIdentity identity = PeerIdentity.generate();
+        PoolSettings settings = settings(9, Duration.ofSeconds(1));
+        HandSetClock clock = new HandSetClock();
         try (TestPeer bob = new TestPeer(
-                        cluster, "bob", folder, PeerIdentity.generate(), settings(9, Duration.ofSeconds(1)));
+                        cluster.membership("bob", identity), folder, identity, settings, TestPeer.PATIENT, clock);
                 TestPeer alice = new TestPeer(cluster, "alice", folder);
                 TestPeer carol = new TestPeer(cluster, "carol", folder)) {
             bob.share(source);
             RecordingFollower follower = new RecordingFollower();
             alice.connect(bob).follow(source.content(), follower, TransportChoice.AUTO);
+            assertThat(follower.next()).startsWith("holds");
             carol.connect(bob);
+            bob.linkTo("carol");
+
+            clock.advance(settings.idle());
+            bob.linkTo("alice").tick();
+
             await().until(() -> carol.events.lines.contains("closed bob DONE"));
             assertThat(alice.pool.peers()).hasSize(1);
         }

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.agent.base.time.StallFreeClock;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
-import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Request;
@@ -317,7 +317,7 @@ class PrivateFramesTest {
     }
 
     private TestPeer peer(String name, Map<Scope, Grant> grants) throws IOException {
-        return peer(name, grants, Clock.system());
+        return peer(name, grants, new StallFreeClock());
     }
 
     private TestPeer peer(String name, Map<Scope, Grant> grants, Clock clock) throws IOException {
@@ -327,7 +327,7 @@ class PrivateFramesTest {
                 folder,
                 identity,
                 PoolSettings.standard("test", Compression.AUTO),
-                TcpSettings.standard(),
+                TestPeer.PATIENT,
                 clock);
     }
 }

@@ -111,7 +111,7 @@ class TcpLanesTest extends LaneFixture {
 
     @Test
     void lanesTakeNoPlaceFromOtherMachinesAtTheSameAddress() throws Exception {
-        TcpSettings tcp = TcpSettings.standard();
+        TcpSettings tcp = TestPeer.PATIENT;
         holder = peer(
                 "holder", new TcpSettings(tcp.connectTimeout(), tcp.handshakeTimeout(), tcp.maxPendingHandshakes(), 2));
         follow(source, 1);

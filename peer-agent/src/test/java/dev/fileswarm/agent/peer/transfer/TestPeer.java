@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.StallFreeClock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Lanes;
 import dev.fileswarm.agent.peer.transport.Listener;
@@ -20,6 +21,7 @@ import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,13 @@ import java.util.function.UnaryOperator;
 
 /** A whole peer as far as links go, on loopback. */
 final class TestPeer implements AutoCloseable {
+    /** The transport measures these time-outs in real time. No test waits for them. */
+    static final TcpSettings PATIENT = new TcpSettings(
+            Duration.ofMinutes(10),
+            Duration.ofMinutes(10),
+            TcpSettings.standard().maxPendingHandshakes(),
+            TcpSettings.standard().maxPerAddress());
+
     final String name;
     final PeerIdentity identity;
     final Set<PeerKey> revoked = ConcurrentHashMap.newKeySet();
@@ -41,7 +50,7 @@ final class TestPeer implements AutoCloseable {
     final Map<ContentId, Scope> otherScopes = new ConcurrentHashMap<>();
     final PeerPool pool;
     final DatagramTransport lanes;
-    final Traffic traffic = new Traffic(Clock.system());
+    final Traffic traffic;
     private final Timers timers;
     private final Listener listener;
 
@@ -55,7 +64,7 @@ final class TestPeer implements AutoCloseable {
     }
 
     TestPeer(Membership membership, Path folder, PeerIdentity identity, PoolSettings settings) throws IOException {
-        this(membership, folder, identity, settings, TcpSettings.standard());
+        this(membership, folder, identity, settings, PATIENT);
     }
 
     TestPeer(TestCluster cluster, String name, Path folder, DatagramSettings lanes) throws IOException {
@@ -64,10 +73,10 @@ final class TestPeer implements AutoCloseable {
 
     TestPeer(Membership membership, Path folder, PeerIdentity identity, PoolSettings settings, TcpSettings tcpSettings)
             throws IOException {
-        this(membership, folder, identity, settings, tcpSettings, Clock.system());
+        this(membership, folder, identity, settings, tcpSettings, new StallFreeClock());
     }
 
-    /** @param clock the pool's; the transports keep the system's */
+    /** @param clock the pool's; the transports have their own */
     TestPeer(
             Membership membership,
             Path folder,
@@ -105,10 +114,10 @@ final class TestPeer implements AutoCloseable {
                 folder,
                 identity,
                 PoolSettings.standard("test", Compression.AUTO),
-                TcpSettings.standard(),
+                PATIENT,
                 lanes,
                 network,
-                Clock.system());
+                new StallFreeClock());
     }
 
     private TestPeer(
@@ -124,9 +133,11 @@ final class TestPeer implements AutoCloseable {
         this.name = membership.name().value();
         this.identity = identity;
         this.timers = Timers.start("test-timers-" + name);
+        Clock ofTransports = new StallFreeClock();
+        this.traffic = new Traffic(ofTransports);
         TcpTransport transport = new TcpTransport(identity, tcpSettings, timers, traffic);
         this.lanes =
-                DatagramTransport.open(InetAddress.getLoopbackAddress(), 0, 0, laneSettings, Clock.system(), traffic);
+                DatagramTransport.open(InetAddress.getLoopbackAddress(), 0, 0, laneSettings, ofTransports, traffic);
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.StallFreeClock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -73,7 +74,7 @@ public final class LoopbackPeer implements AutoCloseable {
                 () -> credential(name, identity.key(), credentialEnd),
                 OwnGrants.NONE);
         this.lanes = DatagramTransport.open(
-                InetAddress.getLoopbackAddress(), 0, 0, DatagramSettings.standard(), Clock.system(), traffic);
+                InetAddress.getLoopbackAddress(), 0, 0, DatagramSettings.standard(), new StallFreeClock(), traffic);
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
@@ -83,7 +84,7 @@ public final class LoopbackPeer implements AutoCloseable {
                 lanes,
                 PoolListener.NONE,
                 PoolSettings.standard("test", Compression.AUTO),
-                Clock.system(),
+                new StallFreeClock(),
                 timers);
         this.listener = transport.listen(InetAddress.getLoopbackAddress(), port, port, pool::accept);
     }
