@@ -235,7 +235,7 @@ public final class TestTracker implements AutoCloseable {
     private static Store embedded() {
         try {
             Path folder = Files.createTempDirectory("fileswarm-tracker-test");
-            EmbeddedStore store = EmbeddedStore.open(folder);
+            EmbeddedStore store = EmbeddedStore.open(folder, 0);
             // With the default of 4 s, a stall of the machine during the first connection would fail the start.
             return new Store(
                     store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=30000",

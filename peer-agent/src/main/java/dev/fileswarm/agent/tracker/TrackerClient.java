@@ -79,10 +79,6 @@ public final class TrackerClient implements AutoCloseable {
     private volatile String token;
     private volatile TokenRenewal renewal = TokenRenewal.NONE;
 
-    public TrackerClient(List<TrackerAddress> addresses, CallPolicy policy, RetryListener listener) {
-        this(addresses, TrackerProxy.DIRECT, policy, listener);
-    }
-
     public TrackerClient(
             List<TrackerAddress> addresses, TrackerProxy proxy, CallPolicy policy, RetryListener listener) {
         this.usesProxy = !proxy.isDirect();

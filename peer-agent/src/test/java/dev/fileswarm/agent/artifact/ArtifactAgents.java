@@ -17,6 +17,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -73,7 +74,8 @@ final class ArtifactAgents {
     }
 
     TrackerClient client() {
-        return new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), ONE_TRY, RetryListener.NONE);
+        return new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())), TrackerProxy.DIRECT, ONE_TRY, RetryListener.NONE);
     }
 
     KnownPeers knownPeers(String home) {

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerHttp;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.http.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
@@ -82,7 +83,10 @@ class TrackerClientTest {
         List<TrackerAddress> addresses =
                 Arrays.stream(urls).map(TrackerAddress::parse).toList();
         return new TrackerClient(
-                addresses, FAST, (failure, attempt, of) -> retries.add(attempt + "/" + of + " " + failure));
+                addresses,
+                TrackerProxy.DIRECT,
+                FAST,
+                (failure, attempt, of) -> retries.add(attempt + "/" + of + " " + failure));
     }
 
     private static ContentId content(int seed, long sizeBytes) {
@@ -366,8 +370,8 @@ class TrackerClientTest {
                 .build());
         CallPolicy hasty =
                 new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), Duration.ofMillis(300));
-        try (TrackerClient impatient =
-                new TrackerClient(List.of(TrackerAddress.parse(fake.url())), hasty, RetryListener.NONE)) {
+        try (TrackerClient impatient = new TrackerClient(
+                List.of(TrackerAddress.parse(fake.url())), TrackerProxy.DIRECT, hasty, RetryListener.NONE)) {
             assertThat(catchThrowableOfType(TrackerUnreachableException.class, impatient::info))
                     .hasMessageContaining("timed out");
         }

@@ -42,12 +42,11 @@ public final class EmbeddedStore implements AutoCloseable {
         return open(dataFolder, LocalAddress.ANY, new Disk(), StoreFolder.COMPACT_FROM_BYTES);
     }
 
-    /** Opens the store of this folder, which is made when it is missing, on a free port. */
-    public static EmbeddedStore open(Path dataFolder) {
-        return open(dataFolder, 0);
-    }
-
-    /** @param port 0 for a free one */
+    /**
+     * Opens the store of this folder, which is made when it is missing.
+     *
+     * @param port 0 for a free one
+     */
     public static EmbeddedStore open(Path dataFolder, int port) {
         return open(dataFolder, port, new Disk(), StoreFolder.COMPACT_FROM_BYTES);
     }

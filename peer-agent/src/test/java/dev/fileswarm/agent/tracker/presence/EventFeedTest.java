@@ -11,6 +11,7 @@ import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
@@ -192,6 +193,6 @@ class EventFeedTest {
     private static TrackerClient client(String... urls) {
         List<TrackerAddress> addresses =
                 List.of(urls).stream().map(TrackerAddress::parse).toList();
-        return new TrackerClient(addresses, ONE_TRY, RetryListener.NONE);
+        return new TrackerClient(addresses, TrackerProxy.DIRECT, ONE_TRY, RetryListener.NONE);
     }
 }

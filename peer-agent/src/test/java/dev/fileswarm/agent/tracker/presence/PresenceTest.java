@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
@@ -57,7 +58,8 @@ class PresenceTest {
         tracker = FakeTracker.start();
         CallPolicy policy =
                 new CallPolicy(2, Duration.ofMillis(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1));
-        client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), policy, RetryListener.NONE);
+        client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())), TrackerProxy.DIRECT, policy, RetryListener.NONE);
         Presence.Identity identity =
                 new Presence.Identity(ALICE, signer, new SignOn.ListenPorts(4_000, 0), () -> List.of("secret"), null);
         presence = Presence.start(client, identity, System.currentTimeMillis(), new Listener());
