@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.FuseVolume;
 import dev.fileswarm.agent.content.store.SmallDisk;
@@ -22,6 +23,7 @@ import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.PathRevision;
+import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -34,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +108,54 @@ class SyncTest extends SyncFixture {
         trees("carl");
         awaitFile("ben", "a.txt", "Carl's");
         assertThat(awaitEqual(TEAM)).isEqualTo(Map.of("a.txt", "Carl's", "sub/b.txt", "Anna's"));
+    }
+
+    @Test
+    void a_file_of_a_former_writer_is_reverted_after_a_minute_without_a_source() throws Exception {
+        share(List.of("ben"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        agents.stop("anna");
+        save("ben", "a.txt", "Ben's");
+        await().until(() -> statusOf("ben").version() == 3);
+        agents.stop("ben");
+        anna().removeWriter(Reference.parse(DOCS), new PeerName("ben"));
+        awaitState("anna", State.WAITING, "\"a.txt\", which no machine that is online has");
+
+        passAMinute();
+
+        awaitVersion(4, State.CURRENT);
+        assertThat(filesOf("anna")).containsEntry("a.txt", "first");
+    }
+
+    @Test
+    void a_save_that_no_machine_has_any_more_is_reverted_after_a_minute() throws Exception {
+        share(List.of("ben"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        await().until(() -> !statusOf("anna").hasUnsent());
+        agents.stop("ben");
+        save("anna", "a.txt", "only here");
+        awaitVersion(3, State.CURRENT);
+        Files.delete(cachedCopyOf(docs.resolve("a.txt")));
+        keepOpen("a.txt");
+        awaitState("anna", State.WAITING, "\"a.txt\"");
+
+        passAMinute();
+
+        awaitVersion(4, State.WAITING);
+        trees("ben");
+        await().until(() -> statusOf("ben").version() == 4 && statusOf("ben").state() == State.CURRENT);
+        assertThat(filesOf("ben")).containsEntry("a.txt", "first");
+    }
+
+    private void passAMinute() {
+        clock.advance(Duration.ofNanos(new SyncTiming(FAST.quiet()).minuteNanos()));
+    }
+
+    private Path cachedCopyOf(Path file) throws Exception {
+        String name = new StreamHasher().hash(file).toString();
+        try (Stream<Path> files = Files.walk(StoreFile.SYNCS.in(HomeFile.STORE.in(agents.home("anna"))))) {
+            return files.filter(cached -> cached.endsWith(name)).findFirst().orElseThrow();
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.folder.served.ServedCopy;
 import dev.fileswarm.agent.folder.served.StoredTrees;
@@ -38,6 +39,7 @@ public abstract class WatchFixture {
     protected Path folder;
 
     protected TreeAgents agents;
+    protected HandSetClock clock;
     protected Path docs;
     protected final List<Process> writers = new ArrayList<>();
 
@@ -47,7 +49,7 @@ public abstract class WatchFixture {
     @BeforeEach
     void createFolder() throws Exception {
         agents = new TreeAgents(folder);
-        agents.stopClock(); // probes and walks cost no time, so they keep their intervals
+        clock = agents.stopClock(); // probes and walks cost no time, so they keep their intervals
         docs = Files.createDirectories(folder.resolve("docs/sub")).getParent();
         write("a.txt", "first");
         write("sub/b.txt", "bee");
