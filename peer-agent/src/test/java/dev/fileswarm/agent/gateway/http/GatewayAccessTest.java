@@ -7,12 +7,13 @@ import static dev.fileswarm.agent.gateway.http.TestGateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.Agent;
-import dev.fileswarm.agent.app.daemon.TestAgent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import dev.fileswarm.agent.service.offer.OfferRequest;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -49,6 +50,7 @@ class GatewayAccessTest {
     private static final String TEXT = "<p>hello";
 
     private TreeAgents agents;
+    private HandSetClock clock;
     private Agent anna;
     private Path folder;
 
@@ -56,6 +58,7 @@ class GatewayAccessTest {
     void start(@TempDir Path shared) throws Exception {
         folder = shared;
         agents = new TreeAgents(shared);
+        clock = agents.stopClock();
         anna = agents.agent("anna");
         Path page = Files.writeString(shared.resolve("page.html"), TEXT);
         anna.offer(new OfferRequest(List.of(page.toString()), null, null, false, false), NOBODY);
@@ -280,7 +283,9 @@ class GatewayAccessTest {
             link = linkPath(fileLink(600));
             tokenFile = gateway.address.tokenFile();
             String brief = linkPath(fileLink(1));
-            TestAgent.until("the expiry", () -> gateway.get(brief).statusCode() == 410);
+            assertThat(gateway.text(brief).body()).isEqualTo(TEXT);
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(gateway.get(brief).statusCode()).isEqualTo(410);
             assertThat(failureOf(() -> linkPath(fileLink(0)))).hasMessageContaining("between 1 second and 365 days");
         }
         try (TestGateway restarted = onAllAddresses(false)) {
@@ -332,18 +337,40 @@ class GatewayAccessTest {
                 anna, TestGateway.settings("127.0.0.1", 1 << 20, false, new TlsFiles(certificate, key), PATIENT));
     }
 
+    /** Neither client asks for anything, so a stall cannot cut a request off. The second one's time begins when it is admitted. */
     @Test
     void makesAClientWaitUntilAnIdleConnectionIsClosed() throws Exception {
-        GatewaySettings.Bounds one = new GatewaySettings.Bounds(1, Duration.ofSeconds(3), PATIENT.sources());
-        try (TestGateway gateway = new TestGateway(anna, TestGateway.onLoopback(1 << 20, one))) {
+        Duration idleTimeout = Duration.ofMillis(300);
+        try (TestGateway gateway = withOneConnection(idleTimeout)) {
             long startNanos = System.nanoTime();
-            try (Socket idle = new Socket(InetAddress.ofLiteral("127.0.0.1"), gateway.address.port());
-                    Socket second = gateway.connect(FILE, "localhost")) {
-                assertThat(TestGateway.readHead(second)).startsWith("HTTP/1.1 200");
-                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(2_900));
+            try (Socket idle = connectSilently(gateway);
+                    Socket second = connectSilently(gateway)) {
                 assertThat(idle.getInputStream().read()).isEqualTo(-1);
+                assertThat(second.getInputStream().read()).isEqualTo(-1);
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                        .isGreaterThan(idleTimeout.multipliedBy(2).minusMillis(20));
             }
         }
+    }
+
+    @Test
+    void answersAWaitingClientWhenAnotherHasLeft() throws Exception {
+        try (TestGateway gateway = withOneConnection(PATIENT.idleTimeout());
+                Socket first = connectSilently(gateway);
+                Socket second = gateway.connect(FILE, "localhost")) {
+            first.shutdownOutput();
+
+            assertThat(TestGateway.readHead(second)).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    private TestGateway withOneConnection(Duration idleTimeout) throws Exception {
+        return new TestGateway(
+                anna, TestGateway.onLoopback(1 << 20, new GatewaySettings.Bounds(1, idleTimeout, PATIENT.sources())));
+    }
+
+    private static Socket connectSilently(TestGateway gateway) throws IOException {
+        return new Socket(InetAddress.ofLiteral("127.0.0.1"), gateway.address.port());
     }
 
     @Test

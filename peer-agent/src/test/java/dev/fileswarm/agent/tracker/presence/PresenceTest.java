@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import mockwebserver3.MockResponse;
@@ -165,6 +166,26 @@ class PresenceTest {
 
         // The call's own time-out is an hour, so only the limit of the sign-out can have ended it.
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+    }
+
+    /** The call's own time-out is an hour. */
+    @Test
+    @Timeout(60)
+    void closing_breaks_off_a_call_that_has_no_answer() throws InterruptedException {
+        await("renewed");
+        CountDownLatch asked = new CountDownLatch(1);
+        tracker.intercept(_ -> {
+            asked.countDown();
+            return new MockResponse.Builder()
+                    .onResponseStart(SocketEffect.Stall.INSTANCE)
+                    .build();
+        });
+        presence.check();
+        asked.await();
+
+        presence.close();
+
+        assertThat(heard).noneMatch(word -> word.startsWith("lost"));
     }
 
     @Test

@@ -158,12 +158,11 @@ class MemberCommandsTest {
         Thread.startVirtualThread(peer);
         await(() -> fileswarm.run("status").out(), "signing in");
 
-        long startNanos = System.nanoTime();
         assertThat(fileswarm.run("stop").out()).isEqualTo("stopped\n");
 
         assertThat(peer.get().status()).isZero();
+        // An agent that had sat out its wait would have gone on to serve, and said so.
         assertThat(peer.get().out()).isEqualTo("alice is offline\n");
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(10));
     }
 
     @Test
