@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.Seeds;
+import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -28,24 +29,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 class PartFileCrashTest {
     private static final String NAME = "killed";
     private static final int THREADS = 3;
+    private static final ChunkLayout LAYOUT = ChunkLayout.ofChunkCount(24_000_000, 120);
     private static final ContentId LOCKED = TestContent.standard(100_000).id();
 
     @TempDir
     private Path folder;
 
-    private static TestContent content() {
-        return new TestContent(ChunkLayout.ofChunkCount(24_000_000, 120));
-    }
-
     @ParameterizedTest
     @Seeds(2)
     void no_verified_chunk_is_lost_when_the_process_is_killed(long seed) throws Exception {
-        TestContent content = content();
+        TestContent content = new TestContent(LAYOUT);
+        Path hashes = Files.write(folder.resolve("hashes"), content.chunkHashes());
         Random random = new Random(seed);
         Set<Integer> verified = new HashSet<>();
         Path finished = folder.resolve(NAME);
         for (int round = 0; verified.size() < 100 && round < 10; round++) {
-            try (ChildProcess writer = ChildProcess.start(Writer.class, List.of(), folder, random.nextLong())) {
+            try (ChildProcess writer =
+                    ChildProcess.start(Writer.class, List.of(), folder, random.nextLong(), content.id(), hashes)) {
                 writer.await("open");
                 for (int line = random.nextInt(30); line > 0; line--) note(writer.readLine(), verified);
                 writer.kill().forEach(line -> note(line, verified));
@@ -58,7 +58,8 @@ class PartFileCrashTest {
             }
         }
         if (!Files.exists(finished)) {
-            try (ChildProcess writer = ChildProcess.start(Writer.class, List.of(), folder, seed)) {
+            try (ChildProcess writer =
+                    ChildProcess.start(Writer.class, List.of(), folder, seed, content.id(), hashes)) {
                 assertThat(writer.waitFor()).isZero();
             }
             assertThat(folder).isDirectoryNotContaining("glob:**.part*");
@@ -104,13 +105,17 @@ class PartFileCrashTest {
         TestParts.open(folder, NAME, LOCKED).close();
     }
 
-    /** Fetches what is missing, blocks in any order, on several threads, and says which chunks were verified. */
+    /**
+     * Fetches what is missing, blocks in any order, on several threads, and says which chunks were verified. It is given the id and the
+     * chunks' hashes, because hashing the whole content would take most of its time.
+     */
     static final class Writer {
         public static void main(String[] arguments) throws Exception {
-            TestContent content = content();
+            ByteBuffer bytes = ByteBuffer.wrap(TestContent.bytes((int) LAYOUT.sizeBytes()));
+            ContentId id = ContentId.parse(arguments[2]);
             Random random = new Random(Long.parseLong(arguments[1]));
-            try (PartFile part = TestParts.open(Path.of(arguments[0]), NAME, content.id())) {
-                part.manifest(content.manifest());
+            try (PartFile part = TestParts.open(Path.of(arguments[0]), NAME, id)) {
+                part.manifest(new Manifest(id, Files.readAllBytes(Path.of(arguments[3]))));
                 System.out.println("open");
                 List<BlockRun> missing = new ArrayList<>();
                 for (int index = 0; index < 120; index++) {
@@ -121,18 +126,19 @@ class PartFileCrashTest {
                 List<Thread> threads = new ArrayList<>();
                 for (int thread = 0; thread < THREADS; thread++) {
                     int first = thread;
-                    threads.add(Thread.ofPlatform().start(() -> fetch(part, content, missing, first)));
+                    threads.add(Thread.ofPlatform().start(() -> fetch(part, bytes, missing, first)));
                 }
                 for (Thread thread : threads) thread.join();
                 part.finish(false);
             }
         }
 
-        private static void fetch(PartFile part, TestContent content, List<BlockRun> missing, int first) {
+        private static void fetch(PartFile part, ByteBuffer bytes, List<BlockRun> missing, int first) {
             for (int at = first; at < missing.size(); at += THREADS) {
                 BlockRun run = missing.get(at);
+                ByteBuffer block = bytes.slice((int) LAYOUT.offsetOf(run), (int) LAYOUT.lengthOf(run));
                 try {
-                    if (part.accept(run, content.slice(run)) == Accepted.VERIFIED) {
+                    if (part.accept(run, block) == Accepted.VERIFIED) {
                         System.out.println("verified " + run.chunk() + " .");
                     }
                 } catch (StoreException e) {
