@@ -28,7 +28,6 @@ public final class RunningTracker implements AutoCloseable {
             "-Dspring.backgroundpreinitializer.ignore=true");
 
     private static final Path LOGS = Path.of("target", "tracker-logs");
-    private static final long STOP_BOUND_SECONDS = 5;
     private static final long KILL_BOUND_SECONDS = 30;
 
     private final Process process;
@@ -139,10 +138,10 @@ public final class RunningTracker implements AutoCloseable {
         return new Api(url());
     }
 
-    /** {@code kill -15}; false when it does not end in the time that is promised. */
-    public boolean stop() throws InterruptedException {
+    /** {@code kill -15}; returns when it has ended. */
+    public void stop() throws InterruptedException {
         process.destroy();
-        return process.waitFor(STOP_BOUND_SECONDS, TimeUnit.SECONDS);
+        awaitEnd();
     }
 
     /** {@code kill -9} */

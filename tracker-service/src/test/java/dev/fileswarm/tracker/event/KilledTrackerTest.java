@@ -8,7 +8,9 @@ import dev.fileswarm.tracker.Inboxes;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestSize;
+import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.startup.InProcessTracker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Trackers as real processes that are killed with {@code kill -9}. */
+/** Trackers as real processes that are killed with {@code kill -9}. Those that survive run in the test's JVM. */
 @Tag("slow")
 @Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
@@ -39,18 +40,17 @@ class KilledTrackerTest {
     @Test
     @Timeout(300)
     void two_trackers_on_one_store_tell_everybody_everything_though_one_of_them_is_killed() throws Exception {
-        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"), 0);
-                ExecutorService starting = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<RunningTracker> first = starting.submit(() -> tracker("one", store));
-            Future<RunningTracker> second = starting.submit(() -> tracker("two", store));
-            try (RunningTracker one = first.get();
-                    RunningTracker two = second.get()) {
+        try (EmbeddedStore store = EmbeddedStore.open(folder.resolve("store"), 0)) {
+            String uri = store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=30000";
+            try (RunningTracker one = RunningTracker.startOn(uri, folder.resolve("one"));
+                    TestTracker two =
+                            TestTracker.startOn(uri, Map.of("spring.lifecycle.timeout-per-shutdown-phase", "10m"))) {
                 tellEverything(one, two);
             }
         }
     }
 
-    private static void tellEverything(RunningTracker one, RunningTracker two) throws Exception {
+    private static void tellEverything(RunningTracker one, TestTracker two) {
         TestPeer ann = TestPeer.registered(one.api(), "ann");
         TestPeer ben = TestPeer.registered(two.api(), "ben");
         EventClient anns = EventClient.open(one.url(), ann.token());
@@ -73,7 +73,7 @@ class KilledTrackerTest {
         heard.addAll(texts(again));
         assertThat(heard.stream().distinct()).containsExactly("before", "while away");
         assertThat(Inboxes.texts(two.api().as(ben.token()))).containsExactly("before", "last words");
-        assertThat(two.stop()).as("ends in time though streams are open").isTrue();
+        two.stop(); // it would wait for ten minutes, if it left the streams open
         again.awaitEnd("shutting-down");
         bens.awaitEnd("shutting-down");
         assertThat(texts(bens)).contains("before");
@@ -95,16 +95,14 @@ class KilledTrackerTest {
                 if (ann == null) {
                     ann = TestPeer.registered(tracker.api(), "ann");
                     for (int i = 0; i < SENDERS; i++) senders.add(TestPeer.registered(tracker.api(), "sender" + i));
+                } else {
+                    compare(tracker.api().as(ann.token()), senders, acknowledged, seed, round);
                 }
                 sendUntilKilled(tracker, senders, 10 + random.nextInt(60), round, acknowledged);
             }
-            try (RunningTracker tracker = RunningTracker.start(folder)) {
-                compare(
-                        tracker.api().as(ann.token()),
-                        senders,
-                        acknowledged,
-                        "seed %d, round %d".formatted(seed, round));
-            }
+        }
+        try (InProcessTracker tracker = InProcessTracker.start(folder)) {
+            compare(tracker.api().as(ann.token()), senders, acknowledged, seed, rounds);
         }
     }
 
@@ -137,7 +135,9 @@ class KilledTrackerTest {
     }
 
     /** All that was acknowledged is there, once, in each sender's order; at most what was under way besides. */
-    private static void compare(Api ann, List<TestPeer> senders, Map<String, List<String>> acknowledged, String place) {
+    private static void compare(
+            Api ann, List<TestPeer> senders, Map<String, List<String>> acknowledged, long seed, int kills) {
+        String place = "seed %d, after %d kills".formatted(seed, kills);
         List<String> inbox = Inboxes.texts(ann);
         assertThat(inbox).as(place).doesNotHaveDuplicates();
         for (TestPeer sender : senders) {
@@ -151,11 +151,6 @@ class KilledTrackerTest {
                 items.valueStream().map(item -> item.path("id").asString()).toList();
         ann.post("/api/v1/messages/acknowledgements", body("ids", ids)).is(200);
         acknowledged.values().forEach(List::clear);
-    }
-
-    private RunningTracker tracker(String name, EmbeddedStore store) {
-        return RunningTracker.startOn(
-                store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=5000", folder.resolve(name));
     }
 
     private static void send(Api through, TestPeer from, String to, String text) {

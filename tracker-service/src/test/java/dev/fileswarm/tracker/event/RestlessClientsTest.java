@@ -7,13 +7,17 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestSize;
-import dev.fileswarm.tracker.embedded.StoreProcess;
+import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two trackers on one store, one of which is killed again and again, and clients that change between them all the time, each
- * going on after the last event that it has.
+ * going on after the last event that it has. Only a tracker that will be killed is a process.
  */
 @Tag("slow")
 @Tag("tracker")
@@ -42,29 +46,27 @@ class RestlessClientsTest {
     @TempDir
     Path folder;
 
-    private StoreProcess store;
-    private RunningTracker steady;
-    private volatile RunningTracker killed;
+    private String store;
+    private TestTracker steady;
+
+    /** Incomplete while the successor of a killed tracker starts. A client that has chosen it waits. */
+    private volatile CompletableFuture<URI> other = new CompletableFuture<>();
+
     private volatile boolean isOver;
 
     @Test
     @Timeout(900)
     void every_client_hears_every_event_across_reconnects_and_a_tracker_that_is_killed() throws Exception {
-        try (StoreProcess opened = StoreProcess.start(folder.resolve("store"))) {
-            store = opened;
-            steady = tracker("steady");
-            killed = tracker("killed");
-            try {
+        try (EmbeddedStore opened = EmbeddedStore.open(folder.resolve("store"), 0)) {
+            store = opened.connectionString() + "/fileswarm?serverSelectionTimeoutMS=30000";
+            try (TestTracker started = TestTracker.startOn(store, Map.of())) {
+                steady = started;
                 restless();
-            } finally {
-                isOver = true;
-                killed.close();
-                steady.close();
             }
         }
     }
 
-    private void restless() throws InterruptedException {
+    private void restless() {
         TestPeer speaker = TestPeer.registered(steady.api(), "speaker");
         List<Restless> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> new Restless(TestPeer.registered(steady.api(), "p" + i), i))
@@ -72,24 +74,12 @@ class RestlessClientsTest {
         Set<String> said = new TreeSet<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             clients.forEach(client -> threads.submit(client::listen));
-            await("everybody listening").until(() -> clients.stream().allMatch(client -> client.openings.get() > 0));
-            for (int round = 0; round <= KILLS; round++) {
-                for (int i = 0; i < MESSAGES_A_ROUND; i++) {
-                    String text = "round %d message %d".formatted(round, i);
-                    for (Restless client : clients)
-                        steady.api()
-                                .as(speaker.token())
-                                .post("/api/v1/messages", body("to", client.peer.name(), "text", text))
-                                .is(201);
-                    said.add(text);
-                }
-                said.add(TestPeer.registered(steady.api(), "newcomer" + round).name());
-                if (round == KILLS) break;
-                killed.kill();
-                killed = tracker("killed");
+            try {
+                speakAndKill(speaker, clients, said);
+            } finally {
+                isOver = true;
+                other.cancel(false);
             }
-            for (Restless client : clients) await(client.missing(said)).until(() -> client.heard.containsAll(said));
-            isOver = true;
         }
         assertThat(clients).allSatisfy(client -> {
             assertThat(client.resyncs)
@@ -105,15 +95,44 @@ class RestlessClientsTest {
                 KILLS);
     }
 
-    private RunningTracker tracker(String name) {
-        return RunningTracker.startOn(
-                store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=5000",
-                folder.resolve(name),
-                "--limits",
-                "messages-per-sender=1000000,sign-ins-per-address=100000,requests-per-address=10000000");
+    private void speakAndKill(TestPeer speaker, List<Restless> clients, Set<String> said) {
+        for (int round = 0; round < KILLS; round++) {
+            try (RunningTracker killed = RunningTracker.startOn(
+                    store, folder.resolve("killed"), "--limits", "requests-per-address=10000000")) {
+                other.complete(killed.url());
+                said.addAll(speak(speaker, clients, round));
+                killed.kill();
+                other = new CompletableFuture<>();
+            }
+        }
+        try (TestTracker last = steady.another(Map.of())) {
+            other.complete(last.url());
+            said.addAll(speak(speaker, clients, KILLS));
+            for (Restless client : clients) await(client.missing(said)).until(() -> client.heard.containsAll(said));
+            isOver = true;
+        }
     }
 
-    /** A client that goes to the other tracker after a few events or moments, and wherever one is when its own is dead. */
+    /** Waits until each client has opened a new stream, and returns what each has to hear of this round. */
+    private List<String> speak(TestPeer speaker, List<Restless> clients, int round) {
+        for (Restless client : clients) {
+            int before = client.openings.get();
+            await(client.peer.name() + " listening").until(() -> client.openings.get() > before);
+        }
+        List<String> said = new ArrayList<>();
+        for (int i = 0; i < MESSAGES_A_ROUND; i++) {
+            String text = "round %d message %d".formatted(round, i);
+            for (Restless client : clients)
+                speaker.api()
+                        .post("/api/v1/messages", body("to", client.peer.name(), "text", text))
+                        .is(201);
+            said.add(text);
+        }
+        said.add(TestPeer.registered(steady.api(), "newcomer" + round).name());
+        return said;
+    }
+
+    /** A client that goes to the other tracker after a few events or moments, and at once when its own is dead. */
     private final class Restless {
         private final TestPeer peer;
         private final Random random;
@@ -134,8 +153,8 @@ class RestlessClientsTest {
         private void listen() {
             String lastId = null;
             while (!isOver) {
-                RunningTracker at = random.nextBoolean() ? steady : killed;
-                try (EventClient stream = EventClient.open(at.url(), peer.token(), "", lastId)) {
+                try (EventClient stream = EventClient.open(
+                        random.nextBoolean() ? steady.url() : other.join(), peer.token(), "", lastId)) {
                     openings.incrementAndGet();
                     int enough = 1 + random.nextInt(20);
                     long endNanos = System.nanoTime() + 50_000_000L * (1 + random.nextInt(30));
@@ -146,7 +165,7 @@ class RestlessClientsTest {
                                     || System.nanoTime() > endNanos);
                     lastId = take(stream, lastId);
                 } catch (RuntimeException | AssertionError e) {
-                    // That tracker is dead, or just starting: the next one may not be.
+                    // That tracker is dead: the next one may not be.
                 }
             }
         }

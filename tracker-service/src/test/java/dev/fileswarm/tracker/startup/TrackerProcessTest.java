@@ -10,6 +10,9 @@ import dev.fileswarm.tracker.TestPeer;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -64,7 +68,10 @@ class TrackerProcessTest {
     void a_join_link_is_all_that_is_needed_to_join_and_everything_is_there_after_a_restart() throws Exception {
         TestPeer ann;
         Matcher first;
-        try (RunningTracker tracker = RunningTracker.start(folder, "--bind", "0.0.0.0")) {
+        ProcessBuilder process = RunningTracker.process(folder, "--bind", "0.0.0.0");
+        // A tracker that waited for its streams to end by themselves would then hang.
+        process.environment().put("SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE", "10m");
+        try (RunningTracker tracker = RunningTracker.start(process)) {
             first = joinLink(tracker.lines());
             assertThat(tracker.lines().getLast()).isEqualTo("fileswarm tracker listening on " + first.group(1));
             assertThat(tracker.lines()).anyMatch(line -> line.contains("curl --insecure --pinnedpubkey 'sha256//"));
@@ -74,10 +81,13 @@ class TrackerProcessTest {
             Map<String, Object> request =
                     ann.registration(ann.challenge("register").is(201), 42_000, 42_000);
             request.put("joinSecret", first.group(3));
-            api.post("/api/v1/peers", request).is(201);
+            String token = api.post("/api/v1/peers", request).is(201).text("token");
             String operator = Files.readString(folder.resolve("operator-token")).strip();
             api.as(operator).put("/api/v1/bans/mallory").is(204);
-            assertThat(tracker.stop()).isTrue();
+            try (Stream<String> events = events(first, token)) {
+                tracker.stop();
+                assertThat(events).containsSequence("event: goodbye", "data: {\"reason\":\"shutting-down\"}");
+            }
         }
         for (String secret : List.of("operator-token", "private-key.pem"))
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(secret))))
@@ -108,6 +118,16 @@ class TrackerProcessTest {
                 .toList();
         ann.api().post("/api/v1/offers", body("offers", many)).isProblem(503, "store-unavailable");
         assertThat(onLoopback.awaitEnd()).isEqualTo(1);
+    }
+
+    /** Returns once the stream is open. */
+    private static Stream<String> events(Matcher link, String token) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(loopback(link.group(1)).resolve("/api/v1/events"))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        HttpClient client =
+                HttpClient.newBuilder().sslContext(pinned(link.group(2))).build();
+        return client.send(request, HttpResponse.BodyHandlers.ofLines()).body();
     }
 
     private static int statusFor(String host, RunningTracker tracker) throws IOException {
