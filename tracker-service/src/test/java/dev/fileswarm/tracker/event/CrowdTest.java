@@ -45,28 +45,13 @@ class CrowdTest {
     }
 
     @Test
-    void everybody_hears_of_it() throws Exception {
-        tracker = TestTracker.start(Map.of("fileswarm.events.heartbeat", "1s"));
-        crowd(60);
-    }
-
-    @Test
     void hundreds_hear_of_it_at_once_and_one_more_is_refused() throws Exception {
         int size = TestSize.of(250, 1_000);
         tracker = TestTracker.start(Map.of("fileswarm.events.heartbeat", "1s", "fileswarm.events.max-streams", size));
-        crowd(size);
-        TestPeer late = TestPeer.registered(tracker.api(), "late");
-        List<EventClient> full =
-                open(IntStream.range(0, size).mapToObj(i -> "again" + i).toList());
-        late.api().get("/api/v1/events").isProblem(429, "too-many");
-        full.forEach(EventClient::close);
-    }
-
-    private void crowd(int size) throws Exception {
         tracker.clock().stop(); // opening so many streams can take longer than a lease lasts
         TestPeer ann = TestPeer.registered(tracker.api(), "ann");
-        List<EventClient> clients =
-                open(IntStream.range(0, size).mapToObj(i -> "p" + i).toList());
+        List<EventClient> clients = open(size);
+        ann.api().get("/api/v1/events").isProblem(429, "too-many");
         long beganNanos = System.nanoTime();
         int sent = ann.api()
                 .post("/api/v1/broadcasts", body("text", "hello all"))
@@ -90,19 +75,18 @@ class CrowdTest {
                                 .gauge()
                                 .value()
                         == 0);
+        stream(ann.token()).close();
     }
 
-    /** Names without a key, each with a stream. */
-    private List<EventClient> open(List<String> names) throws Exception {
+    /** Names without a key, each with a stream. All register first, since every open stream hears of each newcomer. */
+    private List<EventClient> open(int size) throws Exception {
         List<Callable<EventClient>> all = new ArrayList<>();
-        for (String name : names) {
-            all.add(() -> {
-                String token = tracker.api()
-                        .post("/api/v1/peers", body("name", name))
-                        .is(201)
-                        .text("token");
-                return stream(token);
-            });
+        for (int i = 0; i < size; i++) {
+            String token = tracker.api()
+                    .post("/api/v1/peers", body("name", "p" + i))
+                    .is(201)
+                    .text("token");
+            all.add(() -> stream(token));
         }
         return atOnce(all);
     }
@@ -132,6 +116,7 @@ class CrowdTest {
     void a_reader_that_does_not_keep_up_is_dropped_with_a_word_and_others_lose_nothing() throws Exception {
         // On a busy machine, the usual write timeout would close the stream before its queue is full.
         tracker = TestTracker.start(Map.of("fileswarm.events.queue", 4, "server.tomcat.connection-timeout", "10m"));
+        tracker.clock().stop(); // filling the socket can take longer than a lease lasts
         TestPeer ann = TestPeer.registered(tracker.api(), "ann");
         TestPeer ben = TestPeer.registered(tracker.api(), "ben");
         EventClient quick = EventClient.open(tracker.url(), ann.token());

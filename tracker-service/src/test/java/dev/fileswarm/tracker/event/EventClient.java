@@ -85,7 +85,7 @@ final class EventClient implements AutoCloseable {
     }
 
     Event await(String name, Predicate<Event> which) {
-        Awaitility.await(name + " among " + events).until(() -> has(name, which));
+        if (!has(name, which)) Awaitility.await(name + " among " + events).until(() -> has(name, which));
         return all(name).stream().filter(which).findFirst().orElseThrow();
     }
 
