@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.stereotype.Component;
 
@@ -22,9 +23,17 @@ public class StoreGauges {
     /** Longer than the rest of a scrape, and shorter than the time to the next. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    private volatile long resumeNanos = System.nanoTime();
+    private final LongSupplier nanoTime;
+    private volatile long resumeNanos;
 
+    StoreGauges(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.resumeNanos = nanoTime.getAsLong();
+    }
+
+    @Autowired
     StoreGauges(MeterRegistry registry, StoreClock time, MongoDatabaseFactory store) {
+        this(System::nanoTime);
         Gauge.builder(
                         "fileswarm.store.up",
                         () -> Double.isNaN(read(() -> time.skew().toMillis())) ? 0 : 1)
@@ -43,14 +52,14 @@ public class StoreGauges {
     }
 
     private double read(LongSupplier query) {
-        if (System.nanoTime() - resumeNanos < 0) return Double.NaN;
+        if (nanoTime.getAsLong() - resumeNanos < 0) return Double.NaN;
         // A late query is left to the driver's own timeouts.
         FutureTask<Long> answer = new FutureTask<>(query::getAsLong);
         Thread.ofVirtual().name("store gauge").start(answer);
         try {
             return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).doubleValue();
         } catch (ExecutionException | TimeoutException e) {
-            resumeNanos = System.nanoTime() + PAUSE.toNanos();
+            resumeNanos = nanoTime.getAsLong() + PAUSE.toNanos();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
