@@ -133,18 +133,7 @@ public final class Api {
         /** A problem with this status and code, in the form that every problem has. */
         public Answer isProblem(int status, String code) {
             is(status);
-            assertThat(header("Content-Type")).as(request).startsWith("application/problem+json");
-            JsonNode problem = json();
-            assertThat(problem.path("code").asString(null))
-                    .as("%s: %s", request, problem)
-                    .isEqualTo(code);
-            assertThat(problem.path("type").asString(null)).isEqualTo("urn:fileswarm:problem:" + code);
-            assertThat(problem.path("status").asInt()).isEqualTo(status);
-            assertThat(problem.path("title").asString("")).isNotEmpty();
-            assertThat(problem.path("detail").asString("")).isNotEmpty();
-            if (code.equals("unknown-peer"))
-                assertThat(problem.path("detail").asString())
-                        .contains("'" + problem.path("peer").asString("") + "'");
+            assertIsProblem(request, header("Content-Type"), response.body(), status, code);
             return this;
         }
 
@@ -156,6 +145,21 @@ public final class Api {
                     .contains(field);
             return this;
         }
+    }
+
+    static void assertIsProblem(String request, String type, String body, int status, String code) {
+        assertThat(type).as(request).startsWith("application/problem+json");
+        JsonNode problem = JSON.readTree(body);
+        assertThat(problem.path("code").asString(null))
+                .as("%s: %s", request, problem)
+                .isEqualTo(code);
+        assertThat(problem.path("type").asString(null)).isEqualTo("urn:fileswarm:problem:" + code);
+        assertThat(problem.path("status").asInt()).isEqualTo(status);
+        assertThat(problem.path("title").asString("")).isNotEmpty();
+        assertThat(problem.path("detail").asString("")).isNotEmpty();
+        if (code.equals("unknown-peer"))
+            assertThat(problem.path("detail").asString())
+                    .contains("'" + problem.path("peer").asString("") + "'");
     }
 
     public static Map<String, Object> body(Object... namesAndValues) {

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +30,12 @@ public final class RawHttp {
     public record Answer(int status, Map<String, String> headers, String body) {
         public String type() {
             return headers.getOrDefault("content-type", "").split(";")[0].strip();
+        }
+
+        /** A problem with this status and code, in the form that every problem has. */
+        public void isProblem(int expected, String code) {
+            assertThat(status).as(body).isEqualTo(expected);
+            Api.assertIsProblem("a raw request", type(), body, expected, code);
         }
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("tracker")
 @Order(1) // among the longest classes, so it starts first
 class SlowRequestsTest {
-    private static final int MAX_TRICKLES = 1_000;
+    private static final int MAX_TRICKLES = 3_000;
     private static final int TRICKLE_MILLIS = 20;
     private static final long TRICKLE_NANOS = TRICKLE_MILLIS * 1_000_000L;
     private static final int PATIENCE_MILLIS = 60_000;
@@ -53,8 +53,19 @@ class SlowRequestsTest {
         void with(Socket socket) throws IOException;
     }
 
+    /** The short time-outs begin with the conversation's first byte, however late that comes. */
     private static void connected(Conversation conversation) throws IOException {
-        connected(tracker, conversation);
+        int silenceMillis = tracker.http().getConnectionTimeout();
+        tracker.http().setConnectionTimeout(PATIENCE_MILLIS);
+        connected(tracker, socket -> {
+            try {
+                // Connections are accepted in order, so after this answer the socket has the long time-out.
+                RawHttp.send(tracker.url(), RawHttp.request("GET", "/api/v1/tracker", List.of(), null));
+            } finally {
+                tracker.http().setConnectionTimeout(silenceMillis);
+            }
+            conversation.with(socket);
+        });
     }
 
     private static void connected(TestTracker to, Conversation conversation) throws IOException {
@@ -181,7 +192,7 @@ class SlowRequestsTest {
 
     @Test
     void headers_that_stop_coming_end_the_connection() throws IOException {
-        connected(socket -> {
+        connected(tracker, socket -> {
             send(socket, "GET /api/v1/tracker HTTP/1.1\r\nHost: localhost\r\nX-");
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .doesNotContain("200");
@@ -190,7 +201,7 @@ class SlowRequestsTest {
 
     @Test
     void a_connection_that_says_nothing_ends() throws IOException {
-        connected(socket -> assertThat(socket.getInputStream().read()).isEqualTo(-1));
+        connected(tracker, socket -> assertThat(socket.getInputStream().read()).isEqualTo(-1));
     }
 
     @Test

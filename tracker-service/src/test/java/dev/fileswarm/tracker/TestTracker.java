@@ -158,8 +158,13 @@ public final class TestTracker implements AutoCloseable {
 
     /** Changes {@code fileswarm.limits.head-time}, also for open connections, and lifts the limit of connections. */
     public void limitHeadTime(Duration time) {
+        http().bound(time, Long.MAX_VALUE, _ -> null);
+    }
+
+    /** The server's protocol, whose time-outs a test may change while it runs. */
+    BoundedHttp http() {
         TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) context).getWebServer();
-        ((BoundedHttp) server.getTomcat().getConnector().getProtocolHandler()).bound(time, Long.MAX_VALUE, _ -> null);
+        return (BoundedHttp) server.getTomcat().getConnector().getProtocolHandler();
     }
 
     public String property(String name) {

@@ -9,14 +9,10 @@ import dev.fileswarm.tracker.RawHttp;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import io.swagger.v3.oas.annotations.Hidden;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +56,15 @@ class ProblemsTest {
 
     @BeforeAll
     static void start() {
-        tracker = TestTracker.start(Map.of("fileswarm.limits.bodies-at-once", "64KB"), WithAFault.class);
+        tracker = TestTracker.start(
+                Map.of(
+                        "fileswarm.limits.bodies-at-once",
+                        "64KB",
+                        "fileswarm.limits.body-time",
+                        "10m",
+                        "server.tomcat.connection-timeout",
+                        "10m"),
+                WithAFault.class);
     }
 
     @AfterAll
@@ -130,17 +134,17 @@ class ProblemsTest {
         api().with("Accept", "text/html").get("/api/v1/peers/nobody-here").isProblem(404, "unknown-peer");
     }
 
+    /** Each request is sent in one write, since the tracker hangs up on a refused sender that pauses for a second. */
     @Test
-    void a_body_too_large_is_refused_whether_or_not_it_says_its_length() throws Exception {
-        String large = "{\"name\":\"" + "x".repeat((int) BoundedBody.MAX_BYTES) + "\"}";
-        api().post("/api/v1/peers", large).isProblem(413, "too-large");
-        HttpRequest chunked = HttpRequest.newBuilder(tracker.url().resolve("/api/v1/peers"))
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofInputStream(
-                        () -> new ByteArrayInputStream(large.getBytes(StandardCharsets.UTF_8))))
-                .build();
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(chunked, HttpResponse.BodyHandlers.ofString());
-        new Api.Answer("chunked", answer).isProblem(413, "too-large");
+    void a_body_too_large_is_refused_whether_or_not_it_says_its_length() throws IOException {
+        String large = "{\"name\":\"" + "x".repeat((int) BoundedBody.MAX_STRANGERS_BYTES) + "\"}";
+        String head =
+                "POST /api/v1/peers HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nConnection: close\r\n";
+        for (String rest : List.of(
+                "Content-Length: %d\r\n\r\n%s".formatted(large.length(), large),
+                "Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n".formatted(large.length(), large)))
+            RawHttp.send(tracker.url(), (head + rest).getBytes(StandardCharsets.US_ASCII))
+                    .isProblem(413, "too-large");
     }
 
     @Test
