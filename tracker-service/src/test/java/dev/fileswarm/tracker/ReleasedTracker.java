@@ -51,7 +51,9 @@ public enum ReleasedTracker {
     SEVENTH("f0529e2b"),
     EIGHTH("f8b64eb8"),
     NINTH("e9d27d72"),
-    TENTH("630f9de7");
+    TENTH("630f9de7"),
+    /** Has only the scenario of supplement.py, so {@link Releases} leaves it out. */
+    TENTH_SUPPLEMENT("8f35f3a9");
 
     private final String commit;
 

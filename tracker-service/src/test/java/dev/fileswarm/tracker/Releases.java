@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,9 +23,11 @@ public @interface Releases {
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, Releases releases) {
             boolean isFastTier = "!slow".equals(System.getProperty("fileswarm.test.tags"));
-            ReleasedTracker[] all = ReleasedTracker.values();
-            ReleasedTracker first = isFastTier ? all[all.length - 1] : releases.from();
-            return Stream.of(all).dropWhile(release -> release != first).map(Arguments::of);
+            List<ReleasedTracker> all = Stream.of(ReleasedTracker.values())
+                    .filter(release -> release != ReleasedTracker.TENTH_SUPPLEMENT)
+                    .toList();
+            ReleasedTracker first = isFastTier ? all.getLast() : releases.from();
+            return all.stream().dropWhile(release -> release != first).map(Arguments::of);
         }
     }
 }

@@ -21,7 +21,9 @@ enum Release {
     SEVENTH("f0529e2b"),
     EIGHTH("f8b64eb8"),
     NINTH("e9d27d72"),
-    TENTH("630f9de7");
+    TENTH("630f9de7"),
+    /** Has only the scenario of supplement.py, so {@link Releases} leaves it out. */
+    TENTH_SUPPLEMENT("8f35f3a9");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();

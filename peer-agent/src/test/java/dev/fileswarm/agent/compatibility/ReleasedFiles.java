@@ -75,6 +75,7 @@ final class ReleasedFiles {
             if (recorded.has("target"))
                 Files.createSymbolicLink(
                         path, Path.of(relocate(recorded.get("target").asString())));
+            else if (recorded.required("mode").asString().startsWith("p")) createPipe(path);
             else if (!recorded.has("inode")) setMode(Files.createDirectory(path), recorded);
         }
         JsonNode files = recording.required("modifiedNanos");
@@ -87,8 +88,23 @@ final class ReleasedFiles {
             if (name.endsWith("identities") && translated.add(Files.getAttribute(folder.resolve(name), "unix:ino")))
                 translateIdentities(folder.resolve(name));
             if (name.endsWith("/table.mv")) translateMarker(name);
+            if (name.endsWith("/store/history/shelves.json")) translateOwners(folder.resolve(name));
             undoAging(name);
         }
+    }
+
+    private static void createPipe(Path path) throws IOException {
+        Process mkfifo = new ProcessBuilder("mkfifo", path.toString()).start();
+        assertThat(mkfifo.onExit().join().exitValue()).as("mkfifo %s", path).isZero();
+    }
+
+    /** A shelf counts as absent unless it has the recorded owner. */
+    private static void translateOwners(Path shelves) throws IOException {
+        String owner = Files.getOwner(shelves).getName();
+        edit(
+                shelves,
+                list -> list.required("shelves")
+                        .forEach(shelf -> shelf.asObject().put("owner", owner)));
     }
 
     private void restoreFile(String name, JsonNode attributes, long mtimeNanos) throws IOException {
@@ -104,7 +120,8 @@ final class ReleasedFiles {
             }
         }
         Files.write(file, release.peerFile(name));
-        if (name.endsWith(".toml") || name.endsWith(".json")) Files.writeString(file, relocate(Files.readString(file)));
+        if (name.endsWith(".toml") || name.endsWith(".json") || name.contains("/store/displaced/"))
+            Files.writeString(file, relocate(Files.readString(file)));
         if (name.endsWith("catalogue.mv")) relocateCatalogue(file);
         setMode(file, attributes);
         Files.setLastModifiedTime(file, FileTime.from(mtimeNanos, TimeUnit.NANOSECONDS));

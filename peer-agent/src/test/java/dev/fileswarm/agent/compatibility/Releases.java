@@ -2,6 +2,7 @@ package dev.fileswarm.agent.compatibility;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,9 +23,11 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, Releases releases) {
             boolean isFastTier = "!slow".equals(System.getProperty("fileswarm.test.tags"));
-            Release[] all = Release.values();
-            Release first = isFastTier ? all[all.length - 1] : releases.from();
-            return Stream.of(all).dropWhile(release -> release != first).map(Arguments::of);
+            List<Release> all = Stream.of(Release.values())
+                    .filter(release -> release != Release.TENTH_SUPPLEMENT)
+                    .toList();
+            Release first = isFastTier ? all.getLast() : releases.from();
+            return all.stream().dropWhile(release -> release != first).map(Arguments::of);
         }
     }
 }
