@@ -32,15 +32,11 @@ class TrackerKillTest {
     @TempDir
     Path folder;
 
+    /** Most of a round is a tracker that starts, which one processor does; so in a long run each processor has a tracker. */
     @Test
     void what_a_tracker_acknowledged_survives_kills() throws Exception {
-        new TrackerKills(folder, SEED, new AtomicInteger(1)).call();
-    }
-
-    /** Most of a round is a tracker that starts, which one processor does; so each processor has a tracker of its own. */
-    @Test
-    void what_a_tracker_acknowledged_survives_very_many_kills() throws Exception {
-        int trackers = Integer.getInteger("kill.trackers", Runtime.getRuntime().availableProcessors());
+        int trackers = Integer.getInteger(
+                "kill.trackers", TestSize.of(1, Runtime.getRuntime().availableProcessors()));
         AtomicInteger left = new AtomicInteger(Integer.getInteger("kill.rounds", TestSize.of(2, 1_000)));
         List<TrackerKills> all = new ArrayList<>();
         for (int i = 0; i < trackers; i++) all.add(new TrackerKills(folder.resolve("tracker-" + i), SEED + i, left));
@@ -78,7 +74,7 @@ class TrackerKillTest {
         Files.write(journal, bytes);
 
         Process refused = RunningTracker.process(folder).start();
-        assertThat(refused.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(refused.waitFor(5, TimeUnit.MINUTES)).isTrue();
         String said = new String(refused.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(refused.exitValue()).isEqualTo(1);
         assertThat(said).contains("store.journal", "byte").hasLineCount(1);

@@ -40,11 +40,6 @@ class CampaignTest {
 
     @Test
     void whatever_is_sent_the_answer_is_one_that_the_contract_has() throws Exception {
-        campaign(SEED, 700);
-    }
-
-    @Test
-    void whatever_is_sent_in_a_long_campaign_the_answer_is_one_that_the_contract_has() throws Exception {
         int requests = Integer.getInteger("campaign.requests", TestSize.of(2_000, 200_000));
         // At a tracker of its own each, since what peers leave behind makes every list longer.
         for (int part = 0; part * REQUESTS_A_TRACKER < requests; part++)

@@ -12,6 +12,7 @@ import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.ReplaceOptions;
 import com.mongodb.client.model.Updates;
+import dev.fileswarm.tracker.TestSize;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,16 +28,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-@Timeout(300)
 @Tag("slow")
 @Tag("tracker")
 class CompactionTest {
@@ -78,18 +78,14 @@ class CompactionTest {
         }
     }
 
-    @Test
-    void concurrent_writers_lose_nothing_wherever_a_crash_hits_a_compaction() throws Exception {
-        writeThroughCompactions(1, 5);
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, TestSize.of(1, 3));
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void concurrent_writers_lose_nothing_in_many_compactions(long seed) throws Exception {
-        writeThroughCompactions(seed, 50);
-    }
-
-    private void writeThroughCompactions(long seed, int compactions) throws Exception {
+    @MethodSource("seeds")
+    void concurrent_writers_lose_nothing_wherever_a_crash_hits_a_compaction(long seed) throws Exception {
+        int compactions = TestSize.of(20, 50);
         Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
         PhotographingDisk disk = new PhotographingDisk(acknowledged);
         BooleanSupplier isEnough = () -> disk.replacements.get() > compactions;

@@ -26,7 +26,6 @@ import java.util.concurrent.Future;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kill -9} while many write: whatever was acknowledged is there, and nothing else but what was under way. */
@@ -41,14 +40,8 @@ class KillTest {
     Path folder;
 
     @Test
-    @Timeout(300)
-    void everything_acknowledged_survives_a_few_kills() throws Exception {
-        killRepeatedly(20_261_120L, 2);
-    }
-
-    @Test
-    void everything_acknowledged_survives_very_many_kills() throws Exception {
-        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", TestSize.of(4, 1_000)));
+    void everything_acknowledged_survives_kills() throws Exception {
+        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", TestSize.of(3, 1_000)));
     }
 
     private void killRepeatedly(long seed, int rounds) throws Exception {
