@@ -82,6 +82,7 @@ class RenewalsTest {
             Peers others = own.bean(Peers.class);
             others.heartbeat(name, HOST, session);
             own.clock().advance(Duration.ofSeconds(20));
+            Instant beforeRenewal = own.clock().instant();
             others.heartbeat(name, HOST, session);
             Instant renewed =
                     own.bean(PeerStore.class).recall(name).orElseThrow().leaseUntil();
@@ -89,7 +90,7 @@ class RenewalsTest {
             own.bean(Renewals.class).writeNoted();
 
             assertThat(own.bean(PeerStore.class).find(name).orElseThrow().leaseUntil())
-                    .isAfter(own.clock().instant().plusSeconds(20))
+                    .isAfter(beforeRenewal.plusSeconds(20))
                     .isEqualTo(renewed);
         }
     }
@@ -127,10 +128,11 @@ class RenewalsTest {
         try (TestTracker own = TestTracker.borrow()) {
             TestPeer.registered(own.api(), ann.name());
             own.clock().advance(Duration.ofSeconds(15));
+            Instant beforeRenewal = own.clock().instant();
             Peers others = own.bean(Peers.class);
             others.announced(others.announcer(Caller.of(name)), HOST, session, 7, 3);
             PeerDocument now = own.bean(PeerStore.class).find(name).orElseThrow();
-            assertThat(now.hasLease(own.clock().instant().plusSeconds(20))).isTrue();
+            assertThat(now.hasLease(beforeRenewal.plusSeconds(20))).isTrue();
             assertThat(now.sequence()).isEqualTo(3);
         }
     }
