@@ -9,7 +9,9 @@ public final class AwaitilityDefaults implements Extension {
     static {
         Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
         Awaitility.setDefaultPollDelay(Duration.ZERO);
-        Awaitility.setDefaultPollInterval(Duration.ofMillis(5));
+        // Many conditions run a command or a request. In a long wait, they would take the processor from the awaited
+        // work.
+        Awaitility.setDefaultPollInterval((polls, _) -> Duration.ofMillis(Math.min(3 + 2L * polls, 40)));
         Awaitility.pollInSameThread();
         // Classes run concurrently, so an uncaught exception may belong to another test.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();

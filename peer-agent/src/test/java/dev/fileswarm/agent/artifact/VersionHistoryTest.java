@@ -65,6 +65,24 @@ class VersionHistoryTest {
         }
     }
 
+    @Test
+    void news_of_an_earlier_move_leaves_the_record_of_a_later_one_alone(@TempDir Path home) throws IOException {
+        try (Catalogue catalogue = Catalogue.open(home)) {
+            VersionHistory history = new VersionHistory(catalogue);
+            SignedTag earlier = new SignedTag("stable", 1, Map.of(), "x", version(1, 1));
+            SignedTag later = new SignedTag("stable", 2, Map.of(), "x", version(2, 2));
+            history.record(later);
+            String recorded = catalogue.values("").toString();
+
+            history.recordHalt(earlier, /* halted= */ true);
+            history.recordReleased(earlier, 1);
+            assertThat(catalogue.values("")).hasToString(recorded);
+
+            history.recordHalt(later, /* halted= */ true);
+            assertThat(catalogue.values("")).doesNotHaveToString(recorded);
+        }
+    }
+
     private static int size(Catalogue catalogue) {
         return catalogue.values("").toString().length();
     }

@@ -111,8 +111,10 @@ abstract class SyncFixture extends WatchFixture {
                         .extracting(WatchStatus::state, WatchStatus::version)
                         .as("%s", statusOf(machine))
                         .containsExactly(State.CURRENT, version);
-                assertThat(filesOf(machine)).isEqualTo(filesOf(machines.getFirst()));
             }
+            Map<String, String> files = filesOf(machines.getFirst());
+            for (String machine : machines.subList(1, machines.size()))
+                assertThat(filesOf(machine)).isEqualTo(files);
         });
         return filesOf(machines.getFirst());
     }

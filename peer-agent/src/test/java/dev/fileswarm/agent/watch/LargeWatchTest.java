@@ -10,7 +10,6 @@ import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.protocol.name.Reference;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -118,12 +117,7 @@ class LargeWatchTest extends WatchFixture {
                 return new MockResponse.Builder().code(204).build();
             }
             if (!request.getTarget().contains("/missing-listings")) return null;
-            String tree = agents.tracker
-                    .artifacts
-                    .lastMove("anna", "docs", "latest")
-                    .version()
-                    .tree()
-                    .toString();
+            String tree = taggedTree();
             if (ownListings.stream().anyMatch(body -> body.contains(tree))) return null;
             Map<String, Object> page =
                     new HashMap<>(Map.of("items", List.of(Map.of("owner", "anna", "name", "docs", "tree", tree))));
@@ -138,9 +132,15 @@ class LargeWatchTest extends WatchFixture {
                         docs, ScanOptions.DEFAULT, new TreeMetadata(folder.resolve("scan")), null, HashProgress.NONE)
                 .id()
                 .toString();
-        await().untilAsserted(() -> assertThat(
-                        anna().resolve(Reference.parse(DOCS)).version().tree())
-                .as("%s", status())
-                .hasToString(tree));
+        await().untilAsserted(() -> assertThat(taggedTree()).as("%s", status()).isEqualTo(tree));
+    }
+
+    private String taggedTree() {
+        return agents.tracker
+                .artifacts
+                .lastMove("anna", "docs", "latest")
+                .version()
+                .tree()
+                .toString();
     }
 }

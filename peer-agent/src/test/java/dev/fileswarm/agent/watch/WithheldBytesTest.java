@@ -141,9 +141,12 @@ class WithheldBytesTest extends WatchFixture {
 
     /** Waits until the watch has published a new file, or holds. */
     private boolean holdsBefore(String marker) throws Exception {
+        long former = status().version();
         write(marker, marker);
         await().until(() -> status().state() == State.HELD
-                || (status().state() == State.CURRENT && published().contains(marker)));
+                || (status().state() == State.CURRENT
+                        && status().version() > former
+                        && published().contains(marker)));
         return status().state() == State.HELD;
     }
 
