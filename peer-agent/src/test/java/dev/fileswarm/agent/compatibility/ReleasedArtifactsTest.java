@@ -52,17 +52,54 @@ class ReleasedArtifactsTest {
     }
 
     @Test
-    void pushed_trees_and_snapshots_are_served_and_an_unchanged_folder_makes_no_version() {
+    void an_owner_serves_what_it_has_pushed() throws IOException {
         cluster.startAgent("dora");
 
+        assertServesAppAndMakesNoNewVersion();
+        assertUpdatesAReceivedTreeInPlace();
+        assertAHaltedRolloutGivesThePreviousVersion();
+    }
+
+    private void assertServesAppAndMakesNoNewVersion() {
         assertServesBothVersionsOfApp();
         assertThat(fields(cluster.run("dora", "push", "app", "app"), "result", "reference", "created", "bytesRead"))
                 .containsExactly("dora/app:v2 false 0");
     }
 
+    private void assertUpdatesAReceivedTreeInPlace() throws IOException {
+        Path common = folder.resolve("finn/app/lib/common");
+        Object inode = Files.getAttribute(common, "unix:ino");
+
+        cluster.run("finn", "get", "dora/app", "--give-up-after", "30");
+
+        assertThat(folder.resolve("finn/app/config")).hasContent("version 2");
+        assertThat(Files.getAttribute(common, "unix:ino")).isEqualTo(inode);
+    }
+
+    private void assertAHaltedRolloutGivesThePreviousVersion() {
+        get("dora/model", "model");
+
+        assertThat(folder.resolve("bob/model/weights")).hasContent("good");
+    }
+
     @Test
-    void the_live_and_kept_versions_of_a_subscription_are_served() {
+    void a_subscriber_lists_and_serves_its_copies() {
         cluster.startAgent("finn");
+
+        assertListsItsCopiesAsUnchanged();
+        assertServesTheLiveAndKeptVersions();
+    }
+
+    private void assertListsItsCopiesAsUnchanged() {
+        assertThat(fields(cluster.run("finn", "shares"), "share", "kind", "name", "changed"))
+                .contains(
+                        "downloaded dora/app:v1 false",
+                        "downloaded dora/app:v2 false",
+                        "downloaded dora/model:v1 false",
+                        "downloaded dora/note:v1 false");
+    }
+
+    private void assertServesTheLiveAndKeptVersions() {
         cluster.run("finn", "unsubscribe", "dora/*:stable");
         cluster.run(
                 "finn",
@@ -74,42 +111,20 @@ class ReleasedArtifactsTest {
     }
 
     @Test
-    void downloaded_and_subscribed_copies_are_listed_as_unchanged() {
-        cluster.startAgent("finn");
-
-        assertThat(fields(cluster.run("finn", "shares"), "share", "kind", "name", "changed"))
-                .contains(
-                        "downloaded dora/app:v1 false",
-                        "downloaded dora/app:v2 false",
-                        "downloaded dora/model:v1 false",
-                        "downloaded dora/note:v1 false");
-    }
-
-    @Test
-    void a_version_that_a_writer_signed_is_served() {
+    void a_writers_version_and_a_part_of_a_tree_are_served() {
         cluster.startAgent("gus");
 
+        assertServesTheVersionThatAWriterSigned();
+        assertServesAPartOfATree();
+    }
+
+    private void assertServesTheVersionThatAWriterSigned() {
         get("dora/note", "note");
 
         assertThat(folder.resolve("bob/note")).hasContent("pushed by a writer");
     }
 
-    @Test
-    void a_received_tree_is_updated_in_place() throws IOException {
-        Path common = folder.resolve("finn/app/lib/common");
-        Object inode = Files.getAttribute(common, "unix:ino");
-        cluster.startAgent("dora");
-
-        cluster.run("finn", "get", "dora/app", "--give-up-after", "30");
-
-        assertThat(folder.resolve("finn/app/config")).hasContent("version 2");
-        assertThat(Files.getAttribute(common, "unix:ino")).isEqualTo(inode);
-    }
-
-    @Test
-    void a_part_of_a_tree_is_served() {
-        cluster.startAgent("gus");
-
+    private void assertServesAPartOfATree() {
         cluster.run("bob", "get", "dora/data", "--include", "first", "--give-up-after", "30");
 
         assertThat(folder.resolve("bob/data/first")).hasSameBinaryContentAs(folder.resolve("dora/data/first"));
@@ -168,15 +183,6 @@ class ReleasedArtifactsTest {
         assertThat(srv.resolve("app/versions/v1/config")).hasContent("version 1");
         assertThat(srv.resolve("model/hook-runs")).hasContent("v1\nv2\nv1");
         assertThat(srv.resolve("model/current/weights")).hasContent("good");
-    }
-
-    @Test
-    void a_halted_rollout_still_gives_the_previous_version() {
-        cluster.startAgent("dora");
-
-        get("dora/model", "model");
-
-        assertThat(folder.resolve("bob/model/weights")).hasContent("good");
     }
 
     @Test

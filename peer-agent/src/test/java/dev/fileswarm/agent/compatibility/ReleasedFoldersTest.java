@@ -58,11 +58,20 @@ class ReleasedFoldersTest {
                 .containsExactly("uma/diary:v1 false 0");
     }
 
+    /** Each check has a machine of its own, and the publisher is the only source. */
     @Test
-    void a_whole_download_is_updated_and_keeps_an_added_file() throws IOException {
+    void downloads_and_a_subscription_are_updated() throws IOException {
+        cluster.startAgent("uma");
+
+        assertUpdatesAWholeDownloadAndKeepsAnAddedFile();
+        assertUpdatesAndCompletesAPartialDownload();
+        assertUpdatesADownloadPartByPart();
+        assertRunsTheStoredStartupCheck();
+    }
+
+    private void assertUpdatesAWholeDownloadAndKeepsAnAddedFile() throws IOException {
         Path text = folder.resolve("vic/book/text");
         Files.writeString(text.resolve("added"), "by vic");
-        cluster.startAgent("uma");
 
         cluster.run("vic", "get", "uma/book", "--give-up-after", "30");
 
@@ -70,23 +79,8 @@ class ReleasedFoldersTest {
         assertThat(text.resolve("chapter")).hasContent("text/chapter 2");
     }
 
-    @Test
-    void an_edit_in_a_download_stops_the_update() throws IOException {
-        Path title = Files.writeString(folder.resolve("vic/book/title"), "by vic");
-        cluster.startAgent("uma");
-
-        var refused = cluster.commandLine("vic").run("get", "uma/book", "--give-up-after", "30");
-
-        assertThat(refused.status()).isNotZero();
-        assertThat(refused.err()).contains("title").doesNotContain("chapter");
-        assertThat(title).hasContent("by vic");
-        assertThat(folder.resolve("vic/book/text/chapter")).hasContent("text/chapter 1");
-    }
-
-    @Test
-    void a_partial_download_is_updated_and_then_completed() {
+    private void assertUpdatesAndCompletesAPartialDownload() {
         Path book = folder.resolve("wes/book");
-        cluster.startAgent("uma");
 
         cluster.run("wes", "get", "uma/book", "--include", "images", "--give-up-after", "30");
 
@@ -98,19 +92,7 @@ class ReleasedFoldersTest {
         cluster.run("wes", "verify", "book", "uma/book:v2");
     }
 
-    @Test
-    void a_download_in_two_parts_is_completed() {
-        cluster.startAgent("vic");
-
-        cluster.run("xena", "get", "uma/book:v1", "--give-up-after", "30");
-
-        cluster.run("xena", "verify", "book", "uma/book:v1");
-    }
-
-    @Test
-    void a_download_in_two_parts_is_updated_part_by_part() {
-        cluster.startAgent("uma");
-
+    private void assertUpdatesADownloadPartByPart() {
         for (String part : List.of("images", "text"))
             cluster.run("xena", "get", "uma/book", "--include", part, "--give-up-after", "30");
 
@@ -118,9 +100,37 @@ class ReleasedFoldersTest {
         assertThat(folder.resolve("xena/book/images/list")).hasContent("images/list 2");
     }
 
+    private void assertRunsTheStoredStartupCheck() {
+        cluster.assign(release.responseTo("zoe", "/api/v1/assignments"));
+
+        cluster.startAgent("zoe");
+
+        awaitCommand()
+                .until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
+                        .contains("live 2"));
+        assertThat(folder.resolve("zoe/srv/startup-checks")).content().endsWith("v2\n");
+    }
+
     @Test
-    void pushed_folders_become_working_copies() throws IOException {
+    void edits_are_kept_in_downloaded_and_pushed_folders() throws IOException {
         cluster.startAgent("uma");
+
+        assertAnEditStopsTheUpdate();
+        assertPushedFoldersBecomeWorkingCopies();
+    }
+
+    private void assertAnEditStopsTheUpdate() throws IOException {
+        Path title = Files.writeString(folder.resolve("vic/book/title"), "by vic");
+
+        var refused = cluster.commandLine("vic").run("get", "uma/book", "--give-up-after", "30");
+
+        assertThat(refused.status()).isNotZero();
+        assertThat(refused.err()).contains("title").doesNotContain("chapter");
+        assertThat(title).hasContent("by vic");
+        assertThat(folder.resolve("vic/book/text/chapter")).hasContent("text/chapter 1");
+    }
+
+    private void assertPushedFoldersBecomeWorkingCopies() throws IOException {
         Files.delete(folder.resolve("uma/book/title"));
         cluster.run("uma", "withdraw", "uma/diary");
 
@@ -133,27 +143,25 @@ class ReleasedFoldersTest {
     }
 
     @Test
-    void an_unfinished_download_of_an_earlier_version_fetches_only_what_is_missing() {
+    void downloads_of_an_earlier_version_are_completed_from_another_download() {
         cluster.startAgent("vic");
 
+        assertCompletesADownloadInTwoParts();
+        assertAnUnfinishedDownloadFetchesOnlyWhatIsMissing();
+    }
+
+    private void assertCompletesADownloadInTwoParts() {
+        cluster.run("xena", "get", "uma/book:v1", "--give-up-after", "30");
+
+        cluster.run("xena", "verify", "book", "uma/book:v1");
+    }
+
+    private void assertAnUnfinishedDownloadFetchesOnlyWhatIsMissing() {
         cluster.startAgent("yuri");
         cluster.awaitDownloads("yuri");
 
         JsonNode download = cluster.run("yuri", "downloads").getFirst();
         assertThat(download.requiredAt("/report/bytes").asInt()).isBetween(1, CHUNK_BYTES - 1);
         cluster.run("yuri", "verify", "book", "uma/book:v1");
-    }
-
-    @Test
-    void a_stored_startup_check_runs_for_the_next_version() {
-        cluster.assign(release.responseTo("zoe", "/api/v1/assignments"));
-        cluster.startAgent("uma");
-
-        cluster.startAgent("zoe");
-
-        awaitCommand()
-                .until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
-                        .contains("live 2"));
-        assertThat(folder.resolve("zoe/srv/startup-checks")).content().endsWith("v2\n");
     }
 }

@@ -70,9 +70,14 @@ class ReleasedHomeTest {
     }
 
     @Test
-    void blocks_and_unread_messages_are_kept() {
+    void blocks_messages_and_offers_are_kept() {
         cluster.startAgent("ann");
 
+        assertKeepsBlocksAndUnreadMessages();
+        assertListsAndServesOffers();
+    }
+
+    private void assertKeepsBlocksAndUnreadMessages() {
         assertThat(fields(cluster.run("ann", "blocks"), "block", "name")).containsExactly("eve");
         List<JsonNode> inbox = cluster.run("ann", "inbox");
         assertThat(fields(inbox, "message", "from", "broadcast", "text"))
@@ -80,9 +85,7 @@ class ReleasedHomeTest {
         assertThat(fields(inbox, "private-text", "peer", "text")).containsExactly("bob for your eyes only");
     }
 
-    @Test
-    void offers_are_listed_again_and_served() {
-        cluster.startAgent("ann");
+    private void assertListsAndServesOffers() {
         cluster.startAgent("bob");
         await().until(() ->
                 !tracker.offersOf("ann").isEmpty() && tracker.offersOf("bob").size() == 5);

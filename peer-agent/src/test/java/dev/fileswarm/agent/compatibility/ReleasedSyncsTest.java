@@ -51,8 +51,14 @@ class ReleasedSyncsTest {
     }
 
     @Test
-    void a_reader_receives_a_new_version_and_keeps_its_own_files_to_itself() throws IOException {
+    void a_reader_and_the_author_of_a_skipped_version_catch_up() throws IOException {
         cluster.startAgent("ines");
+
+        assertAReaderReceivesAndKeepsItsOwnFilesToItself();
+        assertASkippedVersionIsMergedWhenItsMachineIsBack();
+    }
+
+    private void assertAReaderReceivesAndKeepsItsOwnFilesToItself() throws IOException {
         cluster.startAgent("lena");
         assertThat(join(awaitSync("lena", "thesis", "current", 0), "sync")).isEqualTo("reader");
 
@@ -66,39 +72,7 @@ class ReleasedSyncsTest {
                 .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
     }
 
-    @Test
-    void a_conflict_copy_is_listed_until_another_writer_deletes_it() throws IOException {
-        cluster.startAgent("ines");
-
-        awaitCommand().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
-        assertThat(folder.resolve("ines/thesis/notes")).hasContent("notes by ines");
-        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).hasContent("notes by jon");
-
-        Files.delete(folder.resolve("jon/thesis").resolve(CONFLICT_COPY));
-        cluster.startAgent("jon");
-
-        awaitSync("ines", "thesis", "current", 1);
-        assertThat(conflictsOf("ines")).isEmpty();
-        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).doesNotExist();
-    }
-
-    /** No other machine is online, so the new bytes can only come from jon's home. */
-    @Test
-    void a_deferred_file_arrives_and_its_former_content_is_not_pushed() {
-        assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 1");
-
-        cluster.startAgent("jon");
-
-        await().untilAsserted(
-                        () -> assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 2"));
-        awaitSync("jon", "thesis", "current", 0);
-        assertThat(namesIn(folder.resolve("jon/thesis")))
-                .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
-    }
-
-    @Test
-    void the_changes_of_a_skipped_version_are_merged_when_its_machine_is_back() {
-        cluster.startAgent("ines");
+    private void assertASkippedVersionIsMergedWhenItsMachineIsBack() {
         awaitSync("ines", "plans", hasChains() ? "waiting" : "current", 0);
         assertThat(folder.resolve("ines/plans/spring")).hasContent("spring 1");
 
@@ -114,10 +88,27 @@ class ReleasedSyncsTest {
     }
 
     @Test
-    void a_deletion_stays_held_until_a_push_confirms_it() {
+    void a_writer_that_returns_settles_a_conflict_and_confirms_a_deletion() throws IOException {
         cluster.startAgent("ines");
+
+        assertAConflictCopyIsListedUntilJonReturnsWithoutIt();
+        assertADeletionStaysHeldUntilAPushConfirmsIt();
+    }
+
+    private void assertAConflictCopyIsListedUntilJonReturnsWithoutIt() throws IOException {
+        awaitCommand().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
+        assertThat(folder.resolve("ines/thesis/notes")).hasContent("notes by ines");
+        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).hasContent("notes by jon");
+
+        Files.delete(folder.resolve("jon/thesis").resolve(CONFLICT_COPY));
         cluster.startAgent("jon");
 
+        awaitSync("ines", "thesis", "current", 1);
+        assertThat(conflictsOf("ines")).isEmpty();
+        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).doesNotExist();
+    }
+
+    private void assertADeletionStaysHeldUntilAPushConfirmsIt() {
         assertThat(join(awaitSync("jon", "photos", "held", 0), "problem")).contains("would delete 2 files");
         awaitSync("ines", "photos", "current", 0);
         assertThat(namesIn(folder.resolve("ines/photos"))).containsExactlyInAnyOrder("beach", "hills");
@@ -126,6 +117,20 @@ class ReleasedSyncsTest {
 
         for (String peer : List.of("ines", "jon")) awaitSync(peer, "photos", "current", 1);
         assertThat(namesIn(folder.resolve("ines/photos"))).isEmpty();
+    }
+
+    /** No other machine is online, so the new bytes can only come from jon's home. */
+    @Test
+    void a_deferred_file_arrives_and_its_former_content_is_not_pushed() {
+        assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 1");
+
+        cluster.startAgent("jon");
+
+        await().untilAsserted(
+                        () -> assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 2"));
+        awaitSync("jon", "thesis", "current", 0);
+        assertThat(namesIn(folder.resolve("jon/thesis")))
+                .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
     }
 
     @Test
