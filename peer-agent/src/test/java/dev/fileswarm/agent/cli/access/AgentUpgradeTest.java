@@ -42,7 +42,7 @@ class AgentUpgradeTest {
     @Test
     @Needs(Ability.PROCESS_DETAILS) // on Linux, the JDK cannot read a command line that is as long as the tests'
     // class path
-    void a_background_agent_is_restarted_with_its_limits_but_not_for_a_status() throws Exception {
+    void a_background_agent_is_restarted_with_its_limits_but_not_for_a_status_or_a_stop() throws Exception {
         CommandLineRunner anna = homes.registered("anna");
         Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
         try {
@@ -61,18 +61,7 @@ class AgentUpgradeTest {
             var traffic = new LocalApiClient(address).agent().traffic();
             assertThat(traffic.upLimit()).isEqualTo(1_000_000);
             assertThat(traffic.downLimit()).isEqualTo(2_000_000);
-        } finally {
-            anna.run("stop");
-        }
-    }
 
-    @Test
-    @Needs(Ability.PROCESS_DETAILS)
-    void stop_ends_a_background_agent_without_starting_a_new_one() throws Exception {
-        CommandLineRunner anna = homes.registered("anna");
-        Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
-        try {
-            succeed(anna, "offer", file.toString());
             outdate(addressFile);
 
             var stop = anna.run("stop", "--json");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -85,16 +86,19 @@ class BackgroundAgentTest {
     }
 
     @Test
-    void the_agent_of_another_identity_asks_the_tracker_that_the_home_has_joined() throws IOException {
+    void another_identitys_agent_asks_the_homes_tracker_and_an_inbox_has_what_waited_there() throws IOException {
         Path file = Files.writeString(folder.resolve("a.txt"), "a");
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner alice = new CommandLineRunner(folder);
             alice.run("join", tracker.url(), "--name", "alice");
             alice.run("--as", "bob", "register", "bob");
             try {
+                alice.run("--as", "bob", "message", "alice", "since yesterday"); // starts bob's agent
                 var offered = alice.run("--as", "bob", "offer", file.toString());
                 assertThat(offered.status()).as(offered.err()).isZero();
                 assertThat(tracker.offersOf("bob")).hasSize(1);
+
+                assertThat(alice.run("inbox").out()).contains("bob: since yesterday"); // starts alice's
             } finally {
                 alice.run("--as", "bob", "stop");
                 alice.run("stop");
@@ -103,30 +107,13 @@ class BackgroundAgentTest {
     }
 
     @Test
-    void the_inbox_that_starts_an_agent_has_what_waited_at_the_tracker() throws IOException {
-        try (FakeTracker tracker = FakeTracker.start()) {
-            CommandLineRunner anna = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
-            anna.run("register", "anna");
-            anna.run("--as", "bob", "register", "bob");
-            try {
-                anna.run("--as", "bob", "message", "anna", "since yesterday");
-                assertThat(anna.run("inbox").out()).contains("bob: since yesterday");
-            } finally {
-                anna.run("--as", "bob", "stop");
-                anna.run("stop");
-            }
-        }
-    }
-
-    @Test
     @Needs(Ability.PROCESS_DETAILS)
     void an_agent_in_the_background_does_not_hold_the_folder_where_the_command_was_given() throws IOException {
-        Path file = Files.writeString(folder.resolve("a.txt"), "a");
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner alice = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
             alice.run("register", "alice");
             try {
-                assertThat(alice.run("offer", file.toString()).status()).isZero();
+                AgentHomes.succeed(alice, "get", NOBODYS_FILE + "0", "-o", "film.mkv", "--background");
 
                 long agent = LocalApiAddress.read(HomeFile.AGENT_ADDRESS.in(alice.home()))
                         .orElseThrow()
@@ -207,20 +194,18 @@ class BackgroundAgentTest {
 
     @Test
     void a_download_that_is_left_to_the_agent_twice_is_no_failure() throws Exception {
-        try (FakeTracker tracker = FakeTracker.start()) {
-            CommandLineRunner alice = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
-            alice.run("register", "alice");
-            try {
-                String[] get = {"get", NOBODYS_FILE + "0", "-o", "film.mkv", "--background", "--json"};
-                assertThat(alice.run(get).out()).contains("\"alreadyRunning\":false");
+        AgentHomes homes = new AgentHomes(folder);
+        try {
+            CommandLineRunner alice = homes.online("alice");
+            String[] get = {"get", NOBODYS_FILE + "0", "-o", "film.mkv", "--background", "--json"};
+            assertThat(alice.run(get).out()).contains("\"alreadyRunning\":false");
 
-                CommandLineRunner.Ran again = alice.run(get);
+            CommandLineRunner.Ran again = alice.run(get);
 
-                assertThat(again.status()).as(again.out()).isZero();
-                assertThat(again.out()).contains("\"alreadyRunning\":true");
-            } finally {
-                alice.run("stop");
-            }
+            assertThat(again.status()).as(again.out()).isZero();
+            assertThat(again.out()).contains("\"alreadyRunning\":true");
+        } finally {
+            homes.stop();
         }
     }
 
