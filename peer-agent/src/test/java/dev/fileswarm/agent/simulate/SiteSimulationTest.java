@@ -58,7 +58,8 @@ class SiteSimulationTest {
 
     @Test
     void one_copy_enters_sites_whose_machines_are_not_all_linked() {
-        Result result = Simulation.run(Scenario.of(120, 64).sites(2, 16).coarse(20, 1), MAX_SECONDS);
+        int mib = Boolean.getBoolean("fileswarm.test.long") ? 64 : 32;
+        Result result = Simulation.run(Scenario.of(120, mib).sites(2, 16).coarse(20, 1), MAX_SECONDS);
 
         assertThat(result.siteCopies()).isLessThan(1.15);
     }
