@@ -278,11 +278,12 @@ public enum ErrorCode {
         return kind;
     }
 
-    /** What a code means in general, or else the code itself. */
+    /** What a code means in general, without the links of the manual's page, or else the code itself. */
     public static String describe(String code) {
         return Stream.of(values())
                 .filter(error -> error.text().equals(code))
-                .map(error -> error.meaning.substring(0, 1).toLowerCase(Locale.ROOT) + error.meaning.substring(1))
+                .map(error -> error.meaning.replaceAll("\\[(.*?)]\\(.*?\\)", "$1"))
+                .map(text -> text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1))
                 .findFirst()
                 .orElse(code);
     }
