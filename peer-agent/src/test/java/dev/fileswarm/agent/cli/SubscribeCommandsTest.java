@@ -60,6 +60,18 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void unsubscribe_needs_no_running_agent() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        AgentHomes.succeed(ben, "subscribe", "anna/app", "--into", "srv", "--wait");
+        homes.stop(ben);
+
+        assertThat(ben.run("unsubscribe", "srv").out()).contains("unsubscribed from anna/app");
+
+        assertThat(ben.run("subscriptions").out()).contains("no subscriptions");
+        assertThat(into.resolve("current/name")).hasContent("one");
+    }
+
+    @Test
     void subscribing_again_deletes_no_versions_unasked() throws IOException {
         CommandLineRunner ben = homes.online("ben");
         AgentHomes.succeed(ben, "subscribe", "anna/later", "--into=srv", "--archive", "--keep=20");

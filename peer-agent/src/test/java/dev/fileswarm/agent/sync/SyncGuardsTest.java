@@ -15,6 +15,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,22 @@ class SyncGuardsTest extends SyncFixture {
         save("anna", "new.txt", "ignored");
         save("anna", "sub/b.txt", "edited");
 
+        awaitFile("ben", "sub/b.txt", "edited");
+        await().until(() -> statusOf("ben").state() == State.CURRENT);
+        assertThat(filesOf("ben")).containsOnlyKeys(ScanOptions.IGNORE_FILE, "a.txt", "sub/b.txt");
+    }
+
+    @Test
+    void an_ignore_file_that_changes_without_an_event_is_found_and_applies() throws Exception {
+        write(ScanOptions.IGNORE_FILE, "*.log\n");
+        shareWithBen();
+        Path otherName = Files.createLink(folder.resolve("link"), docs.resolve(ScanOptions.IGNORE_FILE));
+
+        Files.writeString(otherName, "*.md\n", StandardOpenOption.APPEND);
+
+        awaitFile("ben", ScanOptions.IGNORE_FILE, "*.log\n*.md\n");
+        save("anna", "new.md", "ignored");
+        save("anna", "sub/b.txt", "edited");
         awaitFile("ben", "sub/b.txt", "edited");
         await().until(() -> statusOf("ben").state() == State.CURRENT);
         assertThat(filesOf("ben")).containsOnlyKeys(ScanOptions.IGNORE_FILE, "a.txt", "sub/b.txt");
