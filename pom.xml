@@ -61,6 +61,7 @@
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <error-prone.version>2.54.0</error-prone.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <jsr305.version>3.0.2</jsr305.version>
 
         <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
         <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>

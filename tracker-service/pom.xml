@@ -298,4 +298,25 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Error Prone reads the annotations of MongoDB's driver, and javac warns if it cannot find their own annotations. -->
+        <profile>
+            <id>lint</id>
+            <activation>
+                <property>
+                    <name>lint</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>com.google.code.findbugs</groupId>
+                    <artifactId>jsr305</artifactId>
+                    <version>${jsr305.version}</version>
+                    <!-- Keeps it out of the executable jar. -->
+                    <optional>true</optional>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>
