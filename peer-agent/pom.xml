@@ -11,9 +11,8 @@
     <description>Shares, finds and fetches files; moves chunks between peers.</description>
 
     <properties>
-        <!-- Ciphers, hashes and simulations need the optimizing compiler. Less inlining keeps it cheap for the rest.
-             Many agents share this JVM, so their virtual threads get more carriers than there are processors. -->
-        <test.compiler.options>-XX:CompilationMode=default -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -Xmn512m -Djdk.virtualThreadScheduler.parallelism=6 ${test.startup.options}</test.compiler.options>
+        <!-- The first option overrides the one for background agents below. -->
+        <test.compiler.options>-XX:CompilationMode=default @../packaging/lib/jvm/transfer.args @../tests/jvm.args ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>

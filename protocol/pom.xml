@@ -13,6 +13,8 @@
     <properties>
         <!-- -Dtest may name a test of a module that depends on this one. -->
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <!-- These tests end before the optimizing compiler has paid for itself. -->
+        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>

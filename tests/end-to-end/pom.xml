@@ -20,7 +20,7 @@
         <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</launcher.jvm.options>
         <!-- Whether every command, agent and tracker goes through the launcher, instead of most running in the tests' JVM. -->
         <launcher.always>false</launcher.always>
-        <test.compiler.options>@../../packaging/lib/jvm/transfer.args @src/test/jvm.args ${test.startup.options}</test.compiler.options>
+        <test.compiler.options>@../../packaging/lib/jvm/transfer.args @../jvm.args ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>
