@@ -7,10 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -91,7 +90,7 @@ abstract class BucketScenario {
 
     static byte[] random(int bytes, long seed) {
         byte[] data = new byte[bytes];
-        new Random(seed).nextBytes(data);
+        new SplittableRandom(seed).nextBytes(data);
         return data;
     }
 
@@ -131,6 +130,6 @@ abstract class BucketScenario {
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Fileswarm.TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+        await().atMost(Fileswarm.TIMEOUT).untilAsserted(assertion);
     }
 }

@@ -9,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -105,7 +104,6 @@ final class PrivateCluster implements AutoCloseable {
 
     void awaitRevocation(String machine) {
         await().atMost(Fileswarm.TIMEOUT)
-                .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(network.home(machine)
                                 .run("subscriptions", "--json")
                                 .out())
