@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -29,16 +30,42 @@ record ChainAuthor(String trackerUrl, Path home, String owner) {
 
     private static final int ID_BYTES = 40;
 
-    /** Adds a change that creates an empty file, and returns the number of its version. */
-    long addEmptyFile(String artifact, String file) throws IOException, GeneralSecurityException {
-        return addFile(artifact, file, sha256(new byte[0]) + "-0");
+    /** The tag's version, its change (empty for a version with a body), and the numbers that the artifact has used up. */
+    private record Tip(String cluster, JsonNode version, ByteBuffer change, long lastNumber, long lastCounter) {}
+
+    /** Adds a change that creates an empty file. */
+    void addEmptyFile(String artifact, String file) throws IOException, GeneralSecurityException {
+        addEmptyFiles(artifact, List.of(file));
     }
 
-    /** The same for a file with this id, whose bytes the owner need not have. */
-    long addFile(String artifact, String file, String id) throws IOException, GeneralSecurityException {
+    /** Adds such a change for each file, with one request each, and returns the number of the last version. */
+    long addEmptyFiles(String artifact, List<String> files) throws IOException, GeneralSecurityException {
+        Tip tip = tipOf(artifact);
+        for (String file : files) tip = publish(artifact, tip, file, sha256(new byte[0]) + "-0");
+        return tip.lastNumber();
+    }
+
+    /** Adds a change that creates a file with this id, whose bytes the owner need not have. */
+    void addFile(String artifact, String file, String id) throws IOException, GeneralSecurityException {
+        publish(artifact, tipOf(artifact), file, id);
+    }
+
+    private Tip tipOf(String artifact) {
+        JsonNode head = get(pathOf(artifact) + "/tags/" + TAG).get("version");
+        JsonNode used = get(pathOf(artifact) + "/sequence");
+        return new Tip(
+                get("/tracker").get("trackerId").asString(),
+                head,
+                head.get("tree").asString().endsWith("-change")
+                        ? changeOf(artifact, head.get("number").asLong())
+                        : ByteBuffer.allocate(0),
+                used.get("lastNumber").asLong(),
+                used.get("lastCounter").asLong());
+    }
+
+    private Tip publish(String artifact, Tip tip, String file, String id) throws IOException, GeneralSecurityException {
         String[] content = id.split("-", -1);
-        String path = "/artifacts/" + owner + "/" + artifact;
-        JsonNode head = get(path + "/tags/" + TAG).get("version");
+        JsonNode head = tip.version();
         long parent = head.get("number").asLong();
         String[] tree = head.get("tree").asString().split("-", -1);
         ByteBuffer out = ByteBuffer.allocate(1_000).put("FSCHANGE\1".getBytes(StandardCharsets.US_ASCII));
@@ -47,7 +74,7 @@ record ChainAuthor(String trackerUrl, Path home, String owner) {
         if (tree.length == 3) {
             putId(out.putLong(parent).put((byte) 1), tree[2], tree[1]).putInt(1).putLong(0);
         } else {
-            ByteBuffer former = changeOf(artifact, parent).position(CHECKPOINT_OFFSET);
+            ByteBuffer former = tip.change().position(CHECKPOINT_OFFSET);
             byte[] checkpoint = new byte[9 + former.get(CHECKPOINT_OFFSET + 8) * ID_BYTES];
             former.get(checkpoint);
             out.put(checkpoint).putInt(former.getInt() + 1).putLong(former.getLong() + former.limit());
@@ -56,10 +83,9 @@ record ChainAuthor(String trackerUrl, Path home, String owner) {
         putText(putId(out, content[1], content[0]).putLong(0), "");
         byte[] change = Arrays.copyOf(out.array(), out.position());
 
-        JsonNode used = get(path + "/sequence");
         long size = head.get("size").asLong() + Long.parseLong(content[1]);
         Map<String, Object> version = new LinkedHashMap<>();
-        version.put("number", used.get("lastNumber").asLong() + 1);
+        version.put("number", tip.lastNumber() + 1);
         version.put("tree", "tree-" + sha256(change) + "-" + change.length + "-change");
         version.put("body", sha256(change) + "-" + Math.max(1, size));
         version.put("size", size);
@@ -71,21 +97,25 @@ record ChainAuthor(String trackerUrl, Path home, String owner) {
         if (head.at("/attributes/private").isString())
             attributes.put("private", head.at("/attributes/private").asString());
 
-        String header = field("cluster", get("/tracker").get("trackerId").asString())
-                + field("owner", owner)
-                + field("name", artifact);
+        String header = field("cluster", tip.cluster()) + field("owner", owner) + field("name", artifact);
         StringBuilder payload = new StringBuilder("fileswarm-version/1\n" + header);
         version.forEach((name, value) -> payload.append(field(name, value)));
         attributes.forEach(
                 (key, value) -> payload.append(field("attribute", key)).append(field("value", value)));
-        long counter = used.get("lastCounter").asLong() + 1;
+        long counter = tip.lastCounter() + 1;
         String move = "fileswarm-tag/1\n" + header + field("tag", TAG) + field("number", version.get("number"))
                 + field("tree", version.get("tree")) + field("counter", counter);
         version.putAll(
                 Map.of("time", time.toString(), "attributes", attributes, "signature", sign(payload.toString())));
         version.put("tag", Map.of("name", TAG, "counter", counter, "signature", sign(move)));
         version.put("change", Base64.getUrlEncoder().encodeToString(change));
-        return rest().send("POST", path + "/versions", version).get("number").asLong();
+        JsonNode published = rest().send("POST", pathOf(artifact) + "/versions", version);
+        return new Tip(
+                tip.cluster(),
+                published,
+                ByteBuffer.wrap(change),
+                published.get("number").asLong(),
+                counter);
     }
 
     /** The number of the checkpoint that a version names. */
@@ -94,9 +124,13 @@ record ChainAuthor(String trackerUrl, Path home, String owner) {
     }
 
     private ByteBuffer changeOf(String artifact, long number) {
-        JsonNode page = get("/artifacts/" + owner + "/" + artifact + "/changes?limit=1&through=" + number);
+        JsonNode page = get(pathOf(artifact) + "/changes?limit=1&through=" + number);
         return ByteBuffer.wrap(
                 Base64.getUrlDecoder().decode(page.at("/items/0/change").asString()));
+    }
+
+    private String pathOf(String artifact) {
+        return "/artifacts/" + owner + "/" + artifact;
     }
 
     private JsonNode get(String path) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,8 +118,12 @@ class ChainsTest {
     @Test
     void a_long_chain_gets_a_checkpoint_which_every_copy_serves() throws Exception {
         startChain();
-        long last = 0;
-        for (int count = 0; count < 499; count++) last = author.addEmptyFile("paper", "empty-" + count);
+        cluster.stop("anna"); // her agent would follow each change
+        anna.run("versions", "paper").expect(0); // signs in again for the author
+        long last = author.addEmptyFiles(
+                "paper",
+                IntStream.range(0, 499).mapToObj(count -> "empty-" + count).toList());
+        cluster.start("anna");
         anna.run("get", "anna/paper", "-o", paper.toString()).expect(0);
         push("after the checkpoint");
         assertThat(author.checkpointOf("paper", last + 1)).isEqualTo(last);
