@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("rollouts")
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
 class SubscriptionModelTest {
+    private static final int ROUNDS = TestSize.of(4, 8);
     private static final List<String> FILES = List.of("name", "conf", "lib/code", "lib/data");
 
     private enum Step {
@@ -69,28 +68,19 @@ class SubscriptionModelTest {
     private boolean isDiskFull;
     private SubscriptionModel model;
 
-    @Test
-    void live_is_true_rollbacks_are_good_and_no_file_of_the_user_is_lost(Tracker tracker) throws Exception {
-        play(tracker, 1, 2);
-    }
-
-    @ParameterizedTest
-    @MethodSource("furtherSeeds")
-    void the_same_holds_for_long_lives(long seed, Tracker tracker) throws Exception {
-        play(tracker, seed, TestSize.of(4, 8));
-    }
-
-    static LongStream furtherSeeds() {
+    static LongStream seeds() {
         return LongStream.rangeClosed(2, TestSize.of(2, 5));
     }
 
-    private void play(Tracker tracker, long seed, int rounds) throws Exception {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void live_is_true_rollbacks_are_good_and_no_file_of_the_user_is_lost(long seed, Tracker tracker) throws Exception {
         random = new Random(seed);
         disk = Files.createDirectory(folder.resolve("disk"));
         isMounted = succeeds("mount", "-t", "tmpfs", "-o", "size=16m", "tmpfs", disk.toString());
         try (Network joined = Network.join(tracker, folder)) {
             begin(joined, "mona-" + seed);
-            for (int round = 0; round < rounds; round++) {
+            for (int round = 0; round < ROUNDS; round++) {
                 List<Step> deck = new ArrayList<>(List.of(Step.values()));
                 deck.addAll(List.of(Step.ROLLBACK, Step.EDIT));
                 Collections.shuffle(deck, random);
@@ -221,24 +211,20 @@ class SubscriptionModelTest {
     /** Waits until the machine is live or has failed, and the tracker knows that. */
     private JsonNode awaitSettled() {
         List<JsonNode> seen = new ArrayList<>();
-        await().atMost(Fileswarm.TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(30))
-                .pollInSameThread()
-                .untilAsserted(() -> {
-                    JsonNode rollout = JsonLines.result(publisher
-                                    .run("rollout", "status", artifact, "--json")
-                                    .out())
-                            .path("rollout");
-                    JsonNode status = status();
-                    String state = status.path("state").asString();
-                    assertThat(state).as("%s", status).isIn("live", "failed");
-                    assertThat(status.path("wantedVersion").asLong()).isEqualTo(model.tag());
-                    assertThat(rollout.path(state).asInt())
-                            .as("%s in %s", state, rollout)
-                            .isEqualTo(1);
-                    seen.add(status);
-                });
+        await().atMost(Fileswarm.TIMEOUT).pollInSameThread().untilAsserted(() -> {
+            JsonNode rollout = JsonLines.result(publisher
+                            .run("rollout", "status", artifact, "--json")
+                            .out())
+                    .path("rollout");
+            JsonNode status = status();
+            String state = status.path("state").asString();
+            assertThat(state).as("%s", status).isIn("live", "failed");
+            assertThat(status.path("wantedVersion").asLong()).isEqualTo(model.tag());
+            assertThat(rollout.path(state).asInt())
+                    .as("%s in %s", state, rollout)
+                    .isEqualTo(1);
+            seen.add(status);
+        });
         return seen.getLast();
     }
 
