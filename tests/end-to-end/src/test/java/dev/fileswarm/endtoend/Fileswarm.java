@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * Runs commands as a user would, in one home: through the launcher, or in this JVM, which saves a JVM start for each command.
@@ -29,18 +27,6 @@ import org.awaitility.Awaitility;
 final class Fileswarm {
     /** The longest wait for a command or for its effect. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    private static final Duration FIRST_POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration LONGEST_POLL_INTERVAL = Duration.ofSeconds(1);
-
-    static {
-        // Most polls run a command, which takes the processor from the work that they wait for.
-        Awaitility.setDefaultPollDelay(FIRST_POLL_INTERVAL);
-        Awaitility.setDefaultPollInterval(
-                (count, _) -> Collections.min(List.of(FIRST_POLL_INTERVAL.multipliedBy(count), LONGEST_POLL_INTERVAL)));
-        // Tests share this JVM, so an exception on another test's thread must not end a wait.
-        Awaitility.doNotCatchUncaughtExceptionsByDefault();
-    }
 
     static final String JAVA_OPTIONS = "FILESWARM_JAVA_OPTS";
 

@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -115,7 +114,7 @@ class MonitoringTest {
         carl.run("push", copy.toString(), "mon-dora/lab").expect(0);
 
         // Without an event, the watch would look at its tag after a minute.
-        await().atMost(Duration.ofSeconds(30)).until(() -> value("watch_held.*") == 1);
+        await().until(() -> value("watch_held.*") == 1);
         assertThat(value("watch_behind.*")).isOne();
         assertThat(value("watch_version.*")).isOne();
         assertThat(dora.run("status").err())

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
@@ -437,7 +436,7 @@ class PageTest {
         browser.await("dialog input[name=reference]").sendKeys("paula/page-model");
         replaceText(browser.await("dialog input[name=folder]"), target.toString());
         browser.await(ROW, "paula/page-model");
-        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(target.resolve("current/config.json")));
+        await().until(() -> Files.exists(target.resolve("current/config.json")));
         checkLook("agent-subscriptions");
         browser.click("button[aria-label^=Unsubscribe]");
         browser.confirm("Unsubscribe");
@@ -449,8 +448,7 @@ class PageTest {
         pete.run("subscribe", "paula/page-model", "--into", target.toString(), "--wait", "--check", "! cat down")
                 .expect(0);
         Files.writeString(target.resolve("down"), "<b>no answer</b>");
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> pete.run("status").err().contains("is unhealthy"));
+        await().until(() -> pete.run("status").err().contains("is unhealthy"));
         browser.await(ROW, "Unhealthy");
         browser.await(".notice", "<b>no answer</b>");
         pete.run("unsubscribe", "paula/page-model").expect(0);

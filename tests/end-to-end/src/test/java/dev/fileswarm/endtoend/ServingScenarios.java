@@ -3,7 +3,6 @@ package dev.fileswarm.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.endtoend.ServingMachine.Supervisor;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,7 +56,7 @@ final class ServingScenarios {
         fleet.awaitExit(fleet.push("tuned"), 0);
 
         try (var _ = new Repeating(this::crashNewestVersion)) {
-            fleet.await().atMost(Duration.ofSeconds(30)).until(() -> countWithHealth("unhealthy") == ServingFleet.SIZE);
+            fleet.await().until(() -> countWithHealth("unhealthy") == ServingFleet.SIZE);
             assertThat(fleet.rollout().required("live").asInt()).isZero();
             assertThat(fleet.run("rollout status model")).containsPattern("node1 .*unhealthy");
             assertThat(fleet.subscribers())
