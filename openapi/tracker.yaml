@@ -17913,7 +17913,7 @@ components:
           - "null"
           description: "The Fileswarm release of an agent, which must not be below\
             \ the tracker's `minVersion`. Other clients leave it out."
-          example: 0.11.0
+          example: 0.10.0
           pattern: "^[!-~]{1,64}$"
         joinSecret:
           type:
@@ -18435,7 +18435,7 @@ components:
           - "null"
           description: "The Fileswarm release of an agent, which must not be below\
             \ the tracker's `minVersion`. Other clients leave it out."
-          example: 0.11.0
+          example: 0.10.0
           pattern: "^[!-~]{1,64}$"
         name:
           type: string
