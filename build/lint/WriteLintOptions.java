@@ -42,7 +42,8 @@ final class WriteLintOptions {
     private static List<String> nullAwayOptions(List<String> exempt) {
         String unannotated = exempt.stream()
                 .filter(file -> file.contains("/src/main/java/"))
-                .map(file -> file.replaceFirst(".*/src/main/java/(.*)\\.java", "$1").replace('/', '.'))
+                .map(file ->
+                        file.replaceFirst(".*/src/main/java/(.*)\\.java", "$1").replace('/', '.'))
                 .collect(joining(","));
         return List.of(
                 "-XepOpt:NullAway:JSpecifyMode=true",

@@ -32,7 +32,8 @@ class FolderSurveyTest {
             return new TreeChanges.Builder().build();
         };
         TagStatus hidden = new TagStatus(null, List.of("anna"), null);
-        // The survey looks up the tags while the walks run. Their time ends once the intact folder's thread is idle again.
+        // The survey looks up the tags while the walks run. Their time ends once the intact folder's thread is idle
+        // again.
         FolderSurvey.Tags tags = (_, _, _) -> {
             await().until(intactWalker.join()::getState, Thread.State.WAITING::equals);
             clock.advance(LIMIT);

@@ -82,7 +82,8 @@ class FeatureTagsTest {
             assertThat(list(folderOf(program)))
                     .filteredOn(Files::isDirectory)
                     .as("packages that a feature must name")
-                    .allMatch(folder -> named.stream().anyMatch(name -> folderOf(name).startsWith(folder)));
+                    .allMatch(folder ->
+                            named.stream().anyMatch(name -> folderOf(name).startsWith(folder)));
         }
     }
 
