@@ -667,11 +667,11 @@
                 </plugins>
             </build>
         </profile>
-        <!-- The tests that `mvn verify` leaves out, and those that it runs with only the newest release. -->
+        <!-- The tests that `mvn verify` leaves out. -->
         <profile>
             <id>slow</id>
             <properties>
-                <test.tags>(slow | releases) &amp; (${test.features})</test.tags>
+                <test.tags>slow &amp; (${test.features})</test.tags>
             </properties>
         </profile>
         <!-- Both tiers. A test that -Dtest or -Dit.test names also runs whatever its tier. -->

@@ -11,9 +11,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
-/** Supplies the newest release in the fast tier, and all releases in the slow one. */
+/** Supplies the newest release among the stories, and all releases among the slow tests. */
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("slow")
 @Tag("releases")
+@Tag("story")
 @ArgumentsSource(Releases.Provider.class)
 public @interface Releases {
     ReleasedTracker from() default ReleasedTracker.FIRST;
@@ -22,11 +24,11 @@ public @interface Releases {
         @Override
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, Releases releases) {
-            boolean isFastTier = "!slow".equals(System.getProperty("fileswarm.test.tags"));
+            boolean isStory = System.getProperty("fileswarm.test.tags", "").contains("story");
             List<ReleasedTracker> all = Stream.of(ReleasedTracker.values())
                     .filter(release -> release != ReleasedTracker.TENTH_SUPPLEMENT)
                     .toList();
-            ReleasedTracker first = isFastTier ? all.getLast() : releases.from();
+            ReleasedTracker first = isStory ? all.getLast() : releases.from();
             return all.stream().dropWhile(release -> release != first).map(Arguments::of);
         }
     }

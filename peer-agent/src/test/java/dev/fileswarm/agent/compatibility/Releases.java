@@ -11,9 +11,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
-/** Supplies the newest release in the fast tier, and all releases in the slow one. */
+/** Supplies the newest release among the stories, and all releases among the slow tests. */
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("slow")
 @Tag("releases")
+@Tag("story")
 @ArgumentsSource(Releases.Provider.class)
 @interface Releases {
     Release from() default Release.FIRST;
@@ -22,11 +24,11 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
         @Override
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, Releases releases) {
-            boolean isFastTier = "!slow".equals(System.getProperty("fileswarm.test.tags"));
+            boolean isStory = System.getProperty("fileswarm.test.tags", "").contains("story");
             List<Release> all = Stream.of(Release.values())
                     .filter(release -> release != Release.TENTH_SUPPLEMENT)
                     .toList();
-            Release first = isFastTier ? all.getLast() : releases.from();
+            Release first = isStory ? all.getLast() : releases.from();
             return all.stream().dropWhile(release -> release != first).map(Arguments::of);
         }
     }
