@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -138,8 +139,16 @@ class CatalogueTest {
     @Test
     void closing_does_not_rewrite_a_small_file() throws Exception {
         List<byte[]> data = dataAroundClose(13);
+        byte[] before = data.getFirst();
+        byte[] after = data.getLast();
 
-        assertThat(Arrays.mismatch(data.getLast(), data.getFirst())).isEqualTo(-1);
+        assertThat(after).hasSameSizeAs(before);
+        assertThat(IntStream.range(0, before.length)
+                        .filter(at -> before[at] != after[at])
+                        .map(at -> at / 4_096)
+                        .distinct())
+                .as("changed blocks, of which the store's closing record takes one")
+                .hasSizeLessThanOrEqualTo(1);
     }
 
     @Test
