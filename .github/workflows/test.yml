@@ -45,7 +45,7 @@ jobs:
       - run: .\fileswarm.cmd demo --once
       - run: >-
           mvn --batch-mode --no-transfer-progress --projects protocol,tracker-service,peer-agent test
-          "-Dtest=**/protocol/**/*Test,**/platform/**/*Test" -Dgroups=!slow
+          "-Dtest=**/protocol/**/*Test,**/platform/**/*Test" -Dtest.tags=!slow
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -28,8 +28,9 @@ jobs:
         with:
           environment-name: tools
           create-args: python=3.15 pip nodejs=26
-      - shell: bash -el {0} # activates that environment
-        run: |
+      # A login shell would activate that environment, but Debian's profile would drop Java and Maven from the PATH.
+      - run: |
+          PATH="$MAMBA_ROOT_PREFIX/envs/tools/bin:$(dirname "$MAMBA_EXE"):$PATH"
           git config --global --add safe.directory "$PWD"
           .ci/run release --keep-going
       - if: failure()
