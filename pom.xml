@@ -102,7 +102,7 @@
         <test.compiler.options/>
         <!-- Java takes the encoding of file names from the locale. The launcher also ensures UTF-8. -->
         <test.locale>C.UTF-8</test.locale>
-        <!-- For the JVMs of tests, which spend much of their life loading classes. The packaged programs, and CI's stage mongodb, verify bytecode. -->
+        <!-- For the JVMs of tests, which spend much of their life loading classes. The packaged programs, and CI's stage store, verify bytecode. -->
         <test.startup.options>-Dfileswarm.platform=${fileswarm.platform} -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.startup.options>
         <!-- A container of it is what the store's tests run on under -Pmongodb. -->
         <test.mongodb.image/>

@@ -12,7 +12,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Today's tracker opens a store that a release had restored from a backup. See tests/compatibility/supplement.py. */
 @Tag("slow")
-@Tag("releases")
+@Tag("upgrades")
 class ReleasedSupplementTest {
     private static final ReleasedTracker RELEASE = ReleasedTracker.TENTH_SUPPLEMENT;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 /** Supplies the newest release among the stories, and all releases among the slow tests. */
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
-@Tag("releases")
+@Tag("upgrades")
 @Tag("story")
 @ArgumentsSource(Releases.Provider.class)
 public @interface Releases {

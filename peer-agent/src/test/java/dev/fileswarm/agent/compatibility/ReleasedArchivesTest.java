@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.FOURTH)
-@Tag("releases")
+@Tag("upgrades")
 class ReleasedArchivesTest {
     @TempDir
     Path folder;

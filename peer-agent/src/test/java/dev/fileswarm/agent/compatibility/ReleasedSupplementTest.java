@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Today's agents read a release's shelf, and finish what its killed agents began. See tests/compatibility/supplement.py. */
 @Tag("slow")
-@Tag("releases")
+@Tag("upgrades")
 @Execution(ExecutionMode.CONCURRENT)
 @Needs(Ability.FILE_MODES)
 class ReleasedSupplementTest {

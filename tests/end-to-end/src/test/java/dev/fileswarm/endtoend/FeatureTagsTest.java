@@ -60,6 +60,7 @@ class FeatureTagsTest {
                         .map(tag -> tag.group(1))
                         .filter(tag -> !TAGS_OF_RUNS.contains(tag))
                         .distinct())
+                .as("the tests' tags, each of which needs a line in tests/features.txt")
                 .containsExactlyInAnyOrderElementsOf(packagesByFeature.keySet());
     }
 
