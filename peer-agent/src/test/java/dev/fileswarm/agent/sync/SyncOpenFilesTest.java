@@ -154,7 +154,7 @@ class SyncOpenFilesTest extends SyncFixture {
         Process editor = open("anna", "a.txt");
         save("ben", "a.txt", "Ben's");
         awaitState("anna", State.WAITING, "a program has open");
-        agents.agent("anna").withdraw(List.of(docs.toString()));
+        agents.agent("anna").withdraw(List.of(docs.toRealPath().toString()));
         editor.destroy();
         editor.waitFor();
 

@@ -278,7 +278,7 @@ class SyncPathsTest extends SyncFixture {
         Files.move(docs.resolve("photos"), photos);
         awaitProblem("it would delete 501 files");
 
-        assertThat(anna().takeBackDeletions(docs.toString(), "")).isEqualTo(MANY);
+        assertThat(anna().takeBackDeletions(docs.toRealPath().toString(), "")).isEqualTo(MANY);
 
         assertThat(awaitEqual(PAIR)).hasSize(MANY + 2);
     }
