@@ -19,16 +19,11 @@ import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.agent.push.ListingSender;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.PathRow;
-import dev.fileswarm.agent.tracker.ListingClient;
-import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.chain.PathEntry;
-import dev.fileswarm.protocol.listing.InvalidListingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +33,6 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes a table as the indexes by which the rest of the agent knows a folder.
@@ -55,8 +48,6 @@ record TableExport(
         @Nullable Path ownIndex,
         List<HistoryStore.Successor> series,
         StoredTable.Frozen rows) {
-    private static final Logger log = LoggerFactory.getLogger(TableExport.class);
-
     void run() throws IOException, InterruptedException {
         try (rows;
                 HistoryStore.Scratch scratch = parts.history().scratch()) {
@@ -76,7 +67,6 @@ record TableExport(
             else parts.history().record(series, heads);
             parts.history().recordModes(sync.artifact(), version.number(), modes.build(/* isTypical= */ true));
             recordWorkingCopy(bases, isComplete);
-            sendListing(heads);
         }
     }
 
@@ -151,17 +141,5 @@ record TableExport(
         folder.withdraw();
         new TreeSeeder(folder.trees())
                 .forget(sync.folder(), copy -> copy.artifact().equals(sync.artifact()));
-    }
-
-    private void sendListing(Path heads) throws IOException {
-        if (sync.role() == SyncRole.READER) return;
-        ListingClient client = new ListingClient(parts.tracker());
-        ListingClient.Missing wanted = new ListingClient.Missing(
-                sync.artifact().owner(), sync.artifact().name(), version.tree());
-        try (TreeIndex index = TreeIndex.open(heads)) {
-            if (client.missing(wanted.owner()).contains(wanted)) client.put(wanted, ListingSender.pack(index));
-        } catch (TrackerException | InvalidListingException e) {
-            log.info("a search cannot find the files of {}: {}", version.reference(), e.toString());
-        }
     }
 }
