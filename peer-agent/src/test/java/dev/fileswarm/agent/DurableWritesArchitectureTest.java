@@ -19,9 +19,9 @@ class DurableWritesArchitectureTest {
                 Map.ofEntries(
                         entry("DurableFiles", "owns the rule"),
                         entry(
-                                "Placement TreePlacement Displacement Settlement ConflictSettler StagingFolder"
-                                        + " DiskFolder DropFolder KeptVersions DemoModel",
+                                "Placement TreePlacement StagingFolder DropFolder KeptVersions DemoModel",
                                 "move users' data files, often without replacing one"),
+                        entry("PosixDisk WindowsDisk", "rename to a free name, as a sync and an update must"),
                         entry("PushCache", "moves a cache"),
                         entry("IdentityFile", "must not replace the key of a faster process")));
     }

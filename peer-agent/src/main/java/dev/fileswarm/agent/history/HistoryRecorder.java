@@ -165,8 +165,8 @@ public record HistoryRecorder(
 
     static void warnOfCopies(Path folder, PathList copies, AgentListener listener) {
         if (copies.count() > 0)
-            listener.on(new AgentEvent.Warning("an update of " + folder
-                    + " was cut short, and your side of it is kept as " + copies.names(PathList.MAX_NOTED)));
+            listener.on(new AgentEvent.Warning("an earlier update of " + folder
+                    + " has met a save, and your side of it is kept as " + copies.names(PathList.MAX_NOTED)));
     }
 
     static void warnOfRefused(Settlement.Outcome outcome, AgentListener listener) {

@@ -29,6 +29,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +51,14 @@ import org.jspecify.annotations.Nullable;
  * it is large, and the update has moved it      is dropped
  * its path is still vacant, after a failure     goes back
  * history cannot take it                        gets a conflict name that no push takes
+ * another account may be writing it unseen      history gets a copy, and each run of the next week judges it again
  * </pre>
  *
  * <p>No program can open a file in a slot any more. So the writers are looked for first, and a file that has none is final.
  */
 final class Settlement {
+    private static final Duration WATCH = Duration.ofDays(7);
+
     private final Journal journal;
     private final @Nullable Intake intake;
     private final Intake.Originals originals;
@@ -61,6 +66,10 @@ final class Settlement {
     private final PathList.Builder setAside = new PathList.Builder();
     private final PathList.Builder notKept = new PathList.Builder();
     private final Set<Path> changedFolders = new HashSet<>();
+
+    /** The slots of the files that may have a hidden writer, by the present names of those. */
+    private final Map<Path, Journal.Slot> watched = new HashMap<>();
+
     private Set<ContentId> arrivals = Set.of();
     private String cause = "";
 
@@ -123,8 +132,13 @@ final class Settlement {
                     }
                 });
         }
+        for (Map.Entry<Path, Journal.Slot> file : watched.entrySet()) {
+            if (!file.getKey().equals(file.getValue().watched()))
+                moveOut(file.getKey(), file.getValue().watched());
+        }
         changedFolders.forEach(DurableFiles::syncFolder);
-        journal.finish();
+        if (watched.isEmpty()) journal.finish();
+        else journal.keepWatched();
         return new Outcome(discarded, notKept.build(), cause, setAside.build());
     }
 
@@ -137,6 +151,7 @@ final class Settlement {
         FileStatus status = FileStatus.ifExists(path);
         if (status == null) {
             if (isComplete) addEdited(pair);
+            else judgeWatched(slot);
             return;
         }
         if (atOrigin.filter(status::isSameFile).isPresent()) return; // 0.9.0 linked it before a crash
@@ -156,8 +171,18 @@ final class Settlement {
             if (hasWriter != Answer.NO || found.isFolder() || !found.hasContentOf(pair.next()))
                 nameAsConflict(path, slot, journal.terms().sharesCopies() && !isPrecaution);
         } else if (isFile) {
-            keep(found, slot, /* isIdle= */ hasWriter == Answer.NO);
+            if (!journal.terms().force() && usage.mayHideWriter(path)) watched.put(path, slot);
+            keep(found, slot, /* isIdle= */ hasWriter == Answer.NO && !watched.containsKey(path));
         }
+    }
+
+    /** The program goes on writing to the conflict copy, which is the same file. */
+    private void judgeWatched(Journal.Slot slot) throws IOException, InterruptedException {
+        Path file = slot.watched();
+        if (FileStatus.ifExists(file) == null) return;
+        if (!isExpendable(examine(file, slot.expected()), slot.expected(), Answer.NO))
+            setAside.add(moveBeside(file, slot, journal.terms().sharesCopies()));
+        else if (journal.age().compareTo(WATCH) < 0) watched.put(file, slot);
     }
 
     private void nameAsConflict(Path file, Journal.Slot slot, boolean isShared)
@@ -177,6 +202,7 @@ final class Settlement {
         Path copy = ConflictNames.beside(beside, journal.terms().label(), isShared);
         StepProbe.step(slot.origin());
         moveOut(file, copy);
+        watched.remove(file);
         return PathNames.current().treePath(journal.root(), copy);
     }
 
@@ -243,7 +269,7 @@ final class Settlement {
 
     /** Never replaces anything. */
     private void moveOut(Path slot, Path to) throws IOException {
-        Disk.current().retryWhileOpen(() -> Files.move(slot, to));
+        Disk.current().renameToFreeName(slot, to);
         changedFolders.add(Objects.requireNonNull(to.getParent()));
     }
 }

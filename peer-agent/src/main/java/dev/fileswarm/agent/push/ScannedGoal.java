@@ -7,7 +7,6 @@ import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.folder.served.MetadataSource;
 import dev.fileswarm.agent.folder.served.ServedCopyFolder;
-import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.chain.PathEntry;
@@ -25,7 +24,10 @@ record ScannedGoal(ServedCopyFolder folder, FileIdentityTable identities, Publis
 
     @Override
     public long modifiedNanos(TreeEntry.File file) throws IOException {
-        return identities.get(file.number()).map(FileIdentity::modifiedNanos).orElse(PathEntry.File.NO_TIME);
+        return identities
+                .get(file.number())
+                .map(identity -> PathEntry.File.timeOf(identity.modifiedNanos()))
+                .orElse(PathEntry.File.NO_TIME);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.protocol.chain;
 
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What a path is in a version that is a change. */
@@ -19,6 +20,21 @@ public sealed interface PathEntry {
      */
     record File(ContentId content, boolean isExecutable, long modifiedNanos) implements PathEntry {
         public static final long NO_TIME = 0;
+
+        /** Stands for the start of 1970, since 0 is taken. */
+        private static final long EPOCH = 1;
+
+        /** The value for a file that has this time on a disk. */
+        public static long timeOf(long diskNanos) {
+            return diskNanos == NO_TIME ? EPOCH : diskNanos;
+        }
+
+        /** The time for a disk, if it is known. */
+        public OptionalLong diskNanos() {
+            return modifiedNanos == NO_TIME
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(modifiedNanos == EPOCH ? 0 : modifiedNanos);
+        }
 
         public File at(long nanos) {
             return new File(content, isExecutable, nanos);

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
@@ -41,11 +42,11 @@ record ConflictSettler(HistoryRecorder recorder) {
         Path original = copy.resolveSibling(origin.original());
         try (KeyedLock.Held _ = new LocalFolder(recorder.trees(), root, folder.artifact()).lock()) {
             switch (kept) {
-                case BOTH -> Files.move(copy, origin.settledName(copy));
+                case BOTH -> Disk.current().renameToFreeName(copy, origin.settledName(copy));
                 case ORIGINAL -> discard(folder, copy);
                 case COPY -> {
                     discard(folder, original);
-                    Files.move(copy, original);
+                    Disk.current().renameToFreeName(copy, original);
                 }
             }
         }

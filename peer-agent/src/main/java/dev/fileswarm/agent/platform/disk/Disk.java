@@ -42,6 +42,14 @@ public interface Disk {
     /** Exchanges two files or folders in one step. Returns false, and changes nothing, where the system cannot do that. */
     boolean tryExchange(Path one, Path other);
 
+    /**
+     * Renames a file, a link or a folder. It replaces no file, not even one that appears during the call, unless the disk has neither such
+     * a call nor hard links.
+     *
+     * @throws FileAlreadyExistsException if the name is taken
+     */
+    void renameToFreeName(Path from, Path to) throws IOException;
+
     /** Advises the system to drop a range from the page cache. Dirty and mapped pages stay. */
     void evict(Path file, long offset, long lengthBytes);
 

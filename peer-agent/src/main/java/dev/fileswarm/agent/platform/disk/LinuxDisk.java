@@ -54,6 +54,11 @@ final class LinuxDisk implements Disk {
     }
 
     @Override
+    public void renameToFreeName(Path from, Path to) throws IOException {
+        if (!Renameat2.withoutReplacing(from.toString(), to.toString())) PosixDisk.INSTANCE.renameToFreeName(from, to);
+    }
+
+    @Override
     public void evict(Path file, long offset, long lengthBytes) {
         PageCache.evict(file, offset, lengthBytes);
     }

@@ -36,6 +36,12 @@ final class WindowsDisk extends PosixDisk {
         this.dlls = dlls;
     }
 
+    /** Windows itself refuses the JDK's move if the name is taken. */
+    @Override
+    public void renameToFreeName(Path from, Path to) throws IOException {
+        retryWhileOpen(() -> Files.move(from, to));
+    }
+
     @Override
     public boolean tryClone(Path original, Path copy) {
         return false;

@@ -59,6 +59,11 @@ public interface FileUsage {
         return isOpenForWriting(file);
     }
 
+    /** Whether another account may be writing a file, although {@link #isOpenForWriting} has just found no writer. */
+    default boolean mayHideWriter(Path file) throws IOException {
+        return false;
+    }
+
     /**
      * Whether any process, including this one, has the file mapped for writing. Only the first write to a clean page updates such a file's
      * times. The answer is also unknown if the file is mapped, and the system does not say whether for writing.

@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.libc.Libc;
 import dev.fileswarm.agent.platform.libc.NativeFile;
+import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -38,14 +39,19 @@ final class Leases {
 
     private Leases() {}
 
-    /** Counts this process too. False if the kernel does not tell; a network file system refuses leases for other reasons as well. */
     static boolean provesWriter(Path file) {
+        return hasWriter(file) == Answer.YES;
+    }
+
+    /** Counts this process too. Unknown if the kernel does not tell; a network file system refuses leases for other reasons as well. */
+    static Answer hasWriter(Path file) {
         try (NativeFile opened = NativeFile.open(file, "re")) {
-            if (opened == null || control(opened, F_SETSIG, SIGURG) != 0) return false;
+            if (opened == null || control(opened, F_SETSIG, SIGURG) != 0) return Answer.UNKNOWN;
             int errno = control(opened, F_SETLEASE, F_RDLCK);
+            if (errno != 0) return errno == EAGAIN && Disk.current().isLocal(file) ? Answer.YES : Answer.UNKNOWN;
             // A child that is being started shares the descriptor, so closing it may not end the lease.
-            if (errno == 0) control(opened, F_SETLEASE, F_UNLCK);
-            return errno == EAGAIN && Disk.current().isLocal(file);
+            control(opened, F_SETLEASE, F_UNLCK);
+            return Answer.NO;
         }
     }
 

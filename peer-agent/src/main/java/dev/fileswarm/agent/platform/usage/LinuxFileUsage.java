@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ final class LinuxFileUsage implements FileUsage {
 
     /** The links in {@code /proc/PID/fd}, by file name. A container has other paths, and following every link could hang on a dead mount. */
     private final Map<Path, List<Path>> descriptors = new HashMap<>();
+
+    /** The files about which the kernel has told nothing. */
+    private final Set<Path> unleased = new HashSet<>();
 
     private boolean hasDescriptors;
     private @Nullable MappedFiles mappings;
@@ -91,10 +96,17 @@ final class LinuxFileUsage implements FileUsage {
 
     /** A lease also counts this process and all mappings. The second one is for a descriptor that this process has closed meanwhile. */
     private boolean hasHiddenWriter(Path file) {
-        return Leases.provesWriter(file)
+        Answer ofKernel = Leases.hasWriter(file);
+        if (ofKernel == Answer.UNKNOWN) unleased.add(file);
+        return ofKernel == Answer.YES
                 && isMappedForWriting(file) == Answer.NO
                 && list(OWN_DESCRIPTORS).stream().noneMatch(descriptor -> writes(descriptor, file))
                 && Leases.provesWriter(file);
+    }
+
+    @Override
+    public boolean mayHideWriter(Path file) throws IOException {
+        return unleased.contains(file) && PosixFileUsage.isWritableByOthers(file);
     }
 
     private boolean isWrittenAs(Path name, Path file) {

@@ -1,11 +1,14 @@
 package dev.fileswarm.agent.platform.usage;
 
+import dev.fileswarm.agent.platform.files.OwnerChange;
 import dev.fileswarm.agent.platform.usage.LsofListing.Access;
 import dev.fileswarm.agent.platform.usage.LsofListing.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +27,8 @@ final class PosixFileUsage implements FileUsage {
 
     /** More files may not fit on a command line. */
     static final int MAX_EXPECTED = 500;
+
+    private static final String ACCOUNT = System.getProperty("user.name");
 
     private final long self = ProcessHandle.current().pid();
     private final Lsof lsof;
@@ -52,6 +57,20 @@ final class PosixFileUsage implements FileUsage {
         List<Entry> uses = usesOf(file);
         if (uses == null) return Answer.UNKNOWN;
         return Answer.of(uses.stream().anyMatch(use -> use.access() == Access.WRITE && use.pid() != self));
+    }
+
+    /** Root sees every program. */
+    @Override
+    public boolean mayHideWriter(Path file) throws IOException {
+        return !ACCOUNT.equals(OwnerChange.ROOT) && isWritableByOthers(file);
+    }
+
+    /** On Linux, the group's bits also show what an access control list allows. */
+    static boolean isWritableByOthers(Path file) throws IOException {
+        PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+        return attributes.permissions().contains(PosixFilePermission.GROUP_WRITE)
+                || attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE)
+                || !attributes.owner().getName().equals(ACCOUNT);
     }
 
     /** A mapping counts as writable if its process also has the file open for writing, as SQLite and Python's mmap do. */

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
+import dev.fileswarm.agent.content.tree.displaced.StepProbe;
 import dev.fileswarm.agent.content.tree.scan.IgnoreRules;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
@@ -351,11 +352,14 @@ public final class DiskFolder implements Folder {
             // Between two disks, a move would be a copy.
             if (!FileInspector.current().isSameDisk(source.resolveSibling(""), target.resolveSibling("")))
                 return new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.with("it lies on another disk"));
-            // Where the disk takes both names for one, a plain move does nothing.
+            // Where the disk takes both names for one, the source itself has the target's name.
             boolean isRespelling = TreePaths.folded(from.path()).equals(TreePaths.folded(to))
+                    && Files.exists(target, LinkOption.NOFOLLOW_LINKS)
                     && !list(TreePaths.parent(to)).contains(TreePaths.name(to));
+            StepProbe.step(target);
             if (isRespelling) DurableFiles.renameUnsynced(source, target);
-            else Disk.current().retryWhileOpen(() -> Files.move(source, target));
+            else Disk.current().renameToFreeName(source, target);
+            StepProbe.step(target);
             if (isRespelling && !list(TreePaths.parent(to)).contains(TreePaths.name(to)))
                 return new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.with("the disk keeps the former spelling"));
             rules.forget();

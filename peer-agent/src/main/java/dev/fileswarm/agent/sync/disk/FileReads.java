@@ -233,7 +233,8 @@ public final class FileReads implements AutoCloseable {
         boolean isExecutable = Ability.FILE_MODES.isAvailable()
                 ? status.isExecutable()
                 : row.base().entry() instanceof PathEntry.File base && base.isExecutable();
-        PathEntry.File entry = new PathEntry.File(content, isExecutable, identity.modifiedNanos());
+        PathEntry.File entry =
+                new PathEntry.File(content, isExecutable, PathEntry.File.timeOf(identity.modifiedNanos()));
         Optional<Obstacle> objection = parts.isWriter.getAsBoolean() && isNews(row, entry)
                 ? parts.review.objectionTo(row.path(), !row.isTracked(), file, status)
                 : Optional.empty();

@@ -27,13 +27,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +175,7 @@ final class Placer {
         int wantedMode = file.isExecutable() ? mode | ((mode & READ_BITS) >> 2) : mode & ~(READ_BITS >> 2);
         if (!job.row.disk().exists()) wantedMode &= accessToFormerPath(file.content());
         if (wantedMode != mode) FileAccess.current().setPermissions(source, wantedMode);
-        Files.setLastModifiedTime(source, FileTime.from(timeOf(file, job.row.disk()), TimeUnit.NANOSECONDS));
+        Files.setLastModifiedTime(source, timeOf(file, job.row.disk()));
         job.identity = FileIdentity.of(source);
     }
 
@@ -198,12 +200,23 @@ final class Placer {
         return access | OWNER_BITS;
     }
 
-    /** A changed file is never dated earlier than the one that it replaces, or {@code make} would not notice it. */
-    private static long timeOf(PathEntry.File file, Local replaced) {
-        long formerNanos = replaced.identity().modifiedNanos();
-        if (file.modifiedNanos() != PathEntry.File.NO_TIME
-                && (!replaced.exists() || file.modifiedNanos() > formerNanos)) return file.modifiedNanos();
-        return Math.max(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), formerNanos + 1);
+    /**
+     * A changed file that is no newer than the one that it replaces gets the time of its arrival, or {@code make} would not notice it. A
+     * replaced file that was dated ahead counts as from the time of its own arrival.
+     */
+    private static FileTime timeOf(PathEntry.File file, Local replaced) {
+        FileIdentity former = replaced.identity();
+        long formerNanos = former.hasChangeTime()
+                ? Math.min(former.modifiedNanos(), former.changedNanos())
+                : former.modifiedNanos();
+        boolean isChange = replaced.exists()
+                && !(replaced.entry() instanceof PathEntry.File other
+                        && other.content().equals(file.content()));
+        OptionalLong nanos = file.diskNanos();
+        if (nanos.isEmpty() || (isChange && nanos.getAsLong() <= formerNanos)) return FileTime.from(Instant.now());
+        // Before 1970, the JDK sets only whole seconds.
+        Instant time = Instant.ofEpochSecond(0, nanos.getAsLong());
+        return FileTime.from(time.isBefore(Instant.EPOCH) ? time.truncatedTo(ChronoUnit.SECONDS) : time);
     }
 
     private void change(Job job, Displacement displacement, Set<String> folders) throws IOException {

@@ -3,23 +3,27 @@ package dev.fileswarm.agent.sync.store;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.displaced.Expectation;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.protocol.InvalidValue;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Copies of synced files, by id. Once the user has overwritten a file, its copy is what other members fetch, and what history keeps. A copy
- * is not synced to the disk, so a reader has to verify it. Thread-safe.
+ * is not synced to the disk, so one of an earlier run is verified before its first use, and so is one that has changed. A damaged copy is
+ * deleted, since it would hide the good file in the folder. Thread-safe.
  */
 @NullMarked
 public final class SyncCache {
@@ -27,13 +31,15 @@ public final class SyncCache {
     private static final long MAX_BYTES = 256 << 20;
     private static final long MAX_FILE_BYTES = 64 << 20;
     private static final int BLOCK_BYTES = 4_096;
+    private static final long BEING_WRITTEN = Long.MIN_VALUE;
+    private static final long UNVERIFIED = Long.MAX_VALUE;
 
     private final Path folder;
     private final DiskRoom room;
 
-    /** The oldest first. */
+    /** The oldest first, each with the {@link #stampOf stamp} under which it was last found intact. */
     @GuardedBy("this")
-    private final SequencedSet<ContentId> files = new LinkedHashSet<>();
+    private final SequencedMap<ContentId, Long> files = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private long usedBytes;
@@ -47,7 +53,7 @@ public final class SyncCache {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
             for (Path child : children) {
                 try {
-                    note(ContentId.parse(child.getFileName().toString()));
+                    note(ContentId.parse(child.getFileName().toString()), UNVERIFIED);
                 } catch (InvalidValue.OfContentId e) {
                     Files.delete(child);
                 }
@@ -68,8 +74,10 @@ public final class SyncCache {
      */
     public void keep(ContentId content, FileBytes bytes, boolean isOwn) {
         try {
-            if (content.sizeBytes() == 0 || content.sizeBytes() > MAX_FILE_BYTES || !reserve(content, isOwn)) return;
-            if (!FileBytes.extract(Stream.of(bytes), content, fileOf(content))) remove(content);
+            if (content.sizeBytes() == 0 || content.sizeBytes() > MAX_FILE_BYTES) return;
+            if (find(content).isPresent() || !reserve(content, isOwn)) return;
+            if (FileBytes.extract(Stream.of(bytes), content, fileOf(content))) verified(content, stampOf(content));
+            else remove(content);
         } catch (IOException e) {
             log.debug("cannot cache {}: {}", content.shortForm(), e.toString());
             remove(content);
@@ -77,31 +85,52 @@ public final class SyncCache {
     }
 
     private synchronized boolean reserve(ContentId content, boolean isOwn) {
-        if (files.contains(content) || costOf(content) > limitBytes) return false;
-        while (isOwn && usedBytes + costOf(content) > limitBytes) remove(files.getFirst());
+        if (files.containsKey(content) || costOf(content) > limitBytes) return false;
+        while (isOwn && usedBytes + costOf(content) > limitBytes)
+            remove(files.firstEntry().getKey());
         if (usedBytes + costOf(content) > limitBytes) return false;
-        note(content);
+        note(content, BEING_WRITTEN);
         return true;
     }
 
-    private synchronized void note(ContentId content) {
-        if (files.add(content)) usedBytes += costOf(content);
+    private synchronized void note(ContentId content, long stamp) {
+        if (files.put(content, stamp) == null) usedBytes += costOf(content);
+    }
+
+    private synchronized void verified(ContentId content, long stamp) {
+        files.replace(content, stamp);
     }
 
     public synchronized void remove(ContentId content) {
-        if (!files.remove(content)) return;
+        if (files.remove(content) == null) return;
         usedBytes -= costOf(content);
         if (!fileOf(content).toFile().delete()) log.debug("the copy of {} is not deleted", content.shortForm());
     }
 
     public Optional<FileBytes> find(ContentId content) {
-        if (!isNoted(content)) return Optional.empty();
-        Path file = fileOf(content);
-        return file.toFile().length() == content.sizeBytes() ? Optional.of(FileBytes.of(file)) : Optional.empty();
+        Long known = knownStampOf(content);
+        if (known == null || known == BEING_WRITTEN) return Optional.empty();
+        FileBytes bytes = FileBytes.of(fileOf(content));
+        try {
+            long stamp = stampOf(content);
+            if (stamp == known || bytes.has(content)) {
+                verified(content, stamp);
+                return Optional.of(bytes);
+            }
+        } catch (IOException e) {
+            log.debug("the copy of {} cannot be read: {}", content.shortForm(), e.toString());
+        }
+        // An interrupt ends the reading of a good copy too.
+        if (!Thread.currentThread().isInterrupted()) remove(content);
+        return Optional.empty();
     }
 
-    private synchronized boolean isNoted(ContentId content) {
-        return files.contains(content);
+    private synchronized @Nullable Long knownStampOf(ContentId content) {
+        return files.get(content);
+    }
+
+    private long stampOf(ContentId content) throws IOException {
+        return Expectation.stampOf(FileIdentity.of(fileOf(content)));
     }
 
     private Path fileOf(ContentId content) {

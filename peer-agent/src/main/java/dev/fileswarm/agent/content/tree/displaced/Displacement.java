@@ -234,7 +234,7 @@ public final class Displacement {
                         bringTo(hiddenFolder()
                                 .resolve(INCOMING)); // on the path's mount, so that no half-copied file appears
                         StepProbe.step(path);
-                        if (!tryCreateLink()) Files.move(source, path);
+                        if (!tryCreateLink()) Disk.current().renameToFreeName(source, path);
                     }
                     if (isBrought) Disk.current().delete(source); // later, that would change the ctime
                 }
@@ -262,7 +262,7 @@ public final class Displacement {
             Path copy = ConflictNames.beside(
                     path, journal.terms().label(), journal.terms().sharesCopies());
             StepProbe.step(path);
-            Disk.current().retryWhileOpen(() -> Files.move(path, copy));
+            Disk.current().renameToFreeName(path, copy);
             setAside.add(PathNames.current().treePath(journal.root(), copy));
         }
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.BufferedReader;
@@ -16,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -66,7 +69,12 @@ public final class Journal implements Closeable {
      * @param file its name if the path has got its successor in the same step
      * @param aside its name if the path was vacated first
      */
-    public record Slot(Expectation expected, Path origin, Path file, Path aside) {}
+    public record Slot(Expectation expected, Path origin, Path file, Path aside) {
+        /** Its name once history has a copy, while a program that this account cannot see may still write it. */
+        public Path watched() {
+            return file.resolveSibling(file.getFileName() + ".watched");
+        }
+    }
 
     /** Hears of the slots in the order of their lines. */
     public interface SlotVisitor {
@@ -187,6 +195,19 @@ public final class Journal implements Closeable {
         StepProbe.step(target);
         closeWriter();
         Files.deleteIfExists(file);
+    }
+
+    /** Empties the slots but for their {@linkplain Slot#watched watched} files, and leaves those to {@link Journals#recover}. */
+    public void keepWatched() throws IOException, InterruptedException {
+        forEachSlot(slot -> {
+            Disk.current().delete(slot.file());
+            Disk.current().delete(slot.aside());
+        });
+    }
+
+    /** How long ago the update has listed its last slot. */
+    public Duration age() throws IOException {
+        return Duration.between(Files.getLastModifiedTime(file).toInstant(), Instant.now());
     }
 
     private void closeWriter() {
