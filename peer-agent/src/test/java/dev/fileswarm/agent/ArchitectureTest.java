@@ -277,6 +277,7 @@ public class ArchitectureTest {
                         ROOT + ".peer.selection..",
                         ROOT + ".sync.table..",
                         ROOT + ".sync.plan..",
+                        ROOT + ".sync.state..",
                         ROOT + ".fleet.subscription.state..",
                         ROOT + ".fleet.serving.state..",
                         ROOT + ".fleet.attach.state..",

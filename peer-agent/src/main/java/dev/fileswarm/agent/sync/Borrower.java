@@ -59,12 +59,12 @@ final class Borrower implements TeamFiles {
     private @Nullable List<Loan> loans;
     private List<SyncClient.Member> others = List.of();
 
-    Borrower(SyncParts parts, SyncLoop loop) {
+    Borrower(SyncParts parts, SyncDriver driver) {
         this.parts = parts;
-        this.sync = loop.record();
-        this.report = loop.report();
-        this.own = loop.ownReport();
-        this.version = loop.version().orElse(null);
+        this.sync = driver.record();
+        this.report = driver.report();
+        this.own = driver.ownReport();
+        this.version = driver.version().orElse(null);
     }
 
     @Override

@@ -9,15 +9,15 @@ import java.util.List;
 final class JoinProgress {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
-    private final SyncLoop loop;
+    private final SyncDriver driver;
     private final AgentListener listener;
     private final long startNanos = System.nanoTime();
     private long toldNanos = startNanos;
     private long totalBytes;
     private long totalFiles;
 
-    JoinProgress(SyncLoop loop, AgentListener listener) {
-        this.loop = loop;
+    JoinProgress(SyncDriver driver, AgentListener listener) {
+        this.driver = driver;
         this.listener = listener;
     }
 
@@ -25,7 +25,7 @@ final class JoinProgress {
         long nowNanos = System.nanoTime();
         if (report.wantedFiles() == 0 || nowNanos - toldNanos < INTERVAL.toNanos()) return;
         toldNanos = nowNanos;
-        long missingBytes = loop.missingBytes();
+        long missingBytes = driver.session().map(SyncSession::missingBytes).orElse(0L);
         totalBytes = Math.max(totalBytes, missingBytes);
         totalFiles = Math.max(totalFiles, report.wantedFiles());
         long bytes = totalBytes - missingBytes;

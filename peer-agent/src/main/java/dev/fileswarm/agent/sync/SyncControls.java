@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.artifact.SyncMember;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
+import dev.fileswarm.agent.sync.state.Event;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.tracker.SyncClient;
 import dev.fileswarm.protocol.name.PeerName;
@@ -34,9 +35,9 @@ public record SyncControls(Syncs syncs, PeopleService people) implements SyncsSe
     /** Roles come from the artifact's lists, and states from the members' own reports. */
     @Override
     public List<SyncMember> members(String folder) throws AgentException, IOException {
-        SyncLoop loop = syncs.loopAt(folder);
+        SyncDriver driver = syncs.driverAt(folder);
         SyncParts parts = syncs.parts();
-        SyncRecord sync = loop.record();
+        SyncRecord sync = driver.record();
         Map<String, String> roles = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String reader : readersOf(sync)) roles.put(reader, "reader");
         for (String writer : writersOf(sync)) roles.put(writer, "writer");
@@ -58,7 +59,7 @@ public record SyncControls(Syncs syncs, PeopleService people) implements SyncsSe
             String name = reported.peer().value();
             SyncClient.Member member = reported.peer().equals(parts.machine())
                     ? new SyncClient.Member(
-                            reported.peer(), true, reported.lastSeenAt(), false, reported.since(), loop.ownReport())
+                            reported.peer(), true, reported.lastSeenAt(), false, reported.since(), driver.ownReport())
                     : reported;
             members.put(name, describe(member, roles.getOrDefault(name, "reader"), head));
         }
@@ -103,7 +104,7 @@ public record SyncControls(Syncs syncs, PeopleService people) implements SyncsSe
 
     @Override
     public void remove(String folder, List<String> members) throws AgentException, IOException {
-        SyncRecord sync = syncs.loopAt(folder).record();
+        SyncRecord sync = syncs.driverAt(folder).record();
         Artifacts artifacts = syncs.parts().artifacts();
         Reference artifact = sync.artifact().latest();
         String owner = sync.artifact().owner().value();
@@ -143,19 +144,19 @@ public record SyncControls(Syncs syncs, PeopleService people) implements SyncsSe
 
     @Override
     public boolean setPaused(String folder, boolean isPaused) throws AgentException, IOException, InterruptedException {
-        return syncs.setPaused(syncs.loopAt(folder).record().target(), isPaused);
+        return syncs.setPaused(folder, isPaused);
     }
 
     @Override
     public void acceptOwnerKey(String folder, String fingerprint) throws AgentException, IOException {
-        SyncLoop loop = syncs.loopAt(folder);
-        PeerName owner = loop.record().artifact().owner();
+        SyncDriver driver = syncs.driverAt(folder);
+        PeerName owner = driver.record().artifact().owner();
         PeerKey key = TrackerProblems.explaining(() -> syncs.parts().tracker().peer(owner))
                 .key();
         if (key == null || !Fingerprint.of(key).equals(fingerprint))
             throw ErrorCode.KEY_CHANGED.exception(
                     "the key of " + owner + " has changed again", "compare the new fingerprint");
         syncs.parts().artifacts().lookup().acceptOwner(owner, key);
-        loop.retryNow();
+        driver.tell(Event.Command.REQUEST);
     }
 }

@@ -3,10 +3,12 @@ package dev.fileswarm.agent.sync;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.sync.state.Task;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -39,21 +41,12 @@ record SyncReport(
     private static final int MAX_NAMED_ARRIVALS = 3;
 
     /** The parts of a status that do not depend on its state. See {@link WatchStatus} for their meanings. The table may be closed. */
-    record Basis(
+    private record Basis(
             SyncRecord sync,
             long version,
             List<String> conflicts,
             @Nullable String polling,
             @Nullable TableState table) {
-        static Basis of(SyncRecord sync, PathTable table, @Nullable String polling) {
-            TableState.Head head = table.state().head();
-            List<String> conflicts = table.list(PathTable.Index.CONFLICTS)
-                    .limit(PathList.MAX_NOTED)
-                    .map(PathRow::path)
-                    .toList();
-            return new Basis(sync, head == null ? 0 : head.id().number(), conflicts, polling, table.state());
-        }
-
         /** For a sync that does not look at its paths at the moment. */
         private WatchStatus.Unshared unshared(@Nullable String newOwnerKey) {
             return new WatchStatus.Unshared(
@@ -93,33 +86,66 @@ record SyncReport(
         }
     }
 
-    static SyncReport atStart(SyncRecord sync) {
-        Basis basis = new Basis(sync, 0, List.of(), null, null);
+    static SyncReport atStart(SyncRecord sync, long version) {
+        Basis basis = new Basis(sync, version, List.of(), null, null);
         WatchStatus.State state = sync.isPaused() ? WatchStatus.State.PAUSED : WatchStatus.State.PENDING;
         WatchStatus status = basis.status(state, null, Advice.NONE, /* isBehind= */ false, basis.unshared(null));
         return new SyncReport(status, /* isPublishing= */ true, Set.of(), null, 0);
     }
 
-    static SyncReport ofPause(Basis basis) {
+    /** For a sync whose table cannot be opened. */
+    static SyncReport without(SyncRecord sync, long version, Task task, @Nullable String newOwnerKey) {
+        return ofStop(new Basis(sync, version, List.of(), null, null), task, newOwnerKey)
+                .orElseGet(() -> atStart(sync, version));
+    }
+
+    /**
+     * For a sync with an open table.
+     *
+     * @param polling why the operating system cannot watch the folder; null if it can
+     * @param isPlanning whether the planner has work, or has yet to read the tag
+     */
+    static SyncReport of(
+            SyncRecord sync,
+            PathTable table,
+            @Nullable String polling,
+            boolean isPlanning,
+            Task task,
+            @Nullable String newOwnerKey) {
+        TableState.Head head = table.state().head();
+        List<String> conflicts = table.list(PathTable.Index.CONFLICTS)
+                .limit(PathList.MAX_NOTED)
+                .map(PathRow::path)
+                .toList();
+        Basis basis = new Basis(sync, head == null ? 0 : head.id().number(), conflicts, polling, table.state());
+        return ofStop(basis, task, newOwnerKey).orElseGet(() -> ofPaths(basis, table, isPlanning, task));
+    }
+
+    /** Empty unless more than single paths wait. */
+    private static Optional<SyncReport> ofStop(Basis basis, Task task, @Nullable String newOwnerKey) {
+        if (task.isPaused()) return Optional.of(ofPause(basis));
+        if (task.problem() != null) return Optional.of(ofProblem(basis, task.problem(), newOwnerKey));
+        return Optional.ofNullable(task.refusal()).map(refusal -> ofProblem(basis, explain(basis.sync, refusal), null));
+    }
+
+    private static SyncReport ofPause(Basis basis) {
         WatchStatus status =
                 basis.status(WatchStatus.State.PAUSED, null, Advice.NONE, /* isBehind= */ false, basis.unshared(null));
         return new SyncReport(status, /* isPublishing= */ false, Set.of(), null, 0);
     }
 
-    /** @param isAlone whether no other member is online that takes this machine's changes */
-    static SyncReport of(Basis basis, SyncSession session, boolean isAlone, boolean mayWrite) {
-        PathTable table = session.table;
+    private static SyncReport ofPaths(Basis basis, PathTable table, boolean isPlanning, Task task) {
+        boolean mayWrite = task.mayPublish() && basis.sync.role() == SyncRole.READER;
         WaitingPaths waiting = new WaitingPaths(basis.sync, table, mayWrite);
         long wanted = table.count(Obstacle.Reason.FETCHING);
-        boolean isPublishing =
-                session.replica.hasWork() || !session.replica.hasCaughtUp() || table.count(Obstacle.Reason.UNREAD) > 0;
+        boolean isPublishing = isPlanning || table.count(Obstacle.Reason.UNREAD) > 0;
         WatchStatus.State state = isPublishing || wanted > 0 ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT;
         if (waiting.problem() != null) state = waiting.needsUser() ? WatchStatus.State.HELD : WatchStatus.State.WAITING;
         boolean isBehind = !table.hasSelected()
                 || !Collections.disjoint(
                         waiting.reasons(), List.of(Obstacle.Reason.HELD_INCOMING_DELETION, Obstacle.Reason.OPEN));
         WatchStatus.Unshared unshared = new WatchStatus.Unshared(
-                deliveryOf(table, isAlone),
+                deliveryOf(table, task.isAlone()),
                 table.waitingFor(Obstacle.Reason.FETCHING)
                         .limit(MAX_NAMED_ARRIVALS)
                         .map(PathRow::path)
@@ -146,7 +172,7 @@ record SyncReport(
         return isAlone ? WatchStatus.Delivery.ALONE : WatchStatus.Delivery.SENDING;
     }
 
-    static SyncReport ofProblem(Basis basis, AgentException cause, @Nullable String newOwnerKey) {
+    private static SyncReport ofProblem(Basis basis, AgentException cause, @Nullable String newOwnerKey) {
         boolean isOffline = cause.is(ErrorCode.TRACKER_UNREACHABLE);
         WatchStatus status = basis.status(
                 isOffline || cause.is(ErrorCode.NO_SOURCE) ? WatchStatus.State.WAITING : WatchStatus.State.HELD,
@@ -185,7 +211,7 @@ record SyncReport(
         boolean isCurrent = status.state() == WatchStatus.State.CURRENT;
         return new SyncReport(
                 isCurrent ? status.with(WatchStatus.State.PENDING) : status,
-                problem == null,
+                /* isPublishing= */ true,
                 waiting,
                 problem,
                 wantedFiles);

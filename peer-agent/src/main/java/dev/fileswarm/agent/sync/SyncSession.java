@@ -1,36 +1,36 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.LeftFile;
-import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
-import dev.fileswarm.agent.platform.files.FileIdentity;
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
-import dev.fileswarm.agent.swarm.library.FileSource;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.FileReads;
-import dev.fileswarm.agent.sync.disk.FolderAudit;
 import dev.fileswarm.agent.sync.disk.PathReview;
 import dev.fileswarm.agent.sync.disk.RecentChanges;
-import dev.fileswarm.agent.sync.disk.Staging;
 import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.agent.sync.plan.Folder;
 import dev.fileswarm.agent.sync.plan.Member;
 import dev.fileswarm.agent.sync.plan.Replica;
 import dev.fileswarm.agent.sync.plan.Tag;
 import dev.fileswarm.agent.sync.remote.ChainTag;
-import dev.fileswarm.agent.sync.remote.Lender;
 import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
-import dev.fileswarm.agent.sync.remote.Serving;
-import dev.fileswarm.agent.sync.remote.SyncFetches;
+import dev.fileswarm.agent.sync.state.Event;
+import dev.fileswarm.agent.sync.state.TableView;
+import dev.fileswarm.agent.sync.state.Task;
+import dev.fileswarm.agent.sync.store.SavedSync;
 import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
@@ -40,12 +40,10 @@ import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.agent.sync.table.TableState;
-import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,88 +55,84 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.h2.mvstore.MVStoreException;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open table, and all that works on it. After a failure of the table, the {@link SyncLoop} closes it and opens another. Only the loop's
- * thread uses it, except where a method says otherwise.
+ * An open table, and the parts that work on it. A pause, other settings or a failure of the table close it, and the sync then opens another.
+ * Only the driver's thread uses it, except where a method says otherwise.
  */
-@NullMarked
 final class SyncSession implements AutoCloseable {
     static final String TABLE = "table.mv";
     static final String CHECKPOINTS = "checkpoint";
     static final int MAX_DELETED_FILES = 500;
 
-    /** The loop, as the session's parts see it. */
+    /** With more waiting paths, trying them again counts as periodic work, which has a budget. */
+    private static final int MAX_PROBED_PATHS = 1_000;
+
+    private static final long MAX_EAGER_EXPORT_ROWS = 2_000;
+
+    /** The sync that outlasts its sessions. Thread-safe. */
     interface Host {
-        SyncRecord record();
+        SavedSync saved();
 
-        /** Changes the record in memory. It is stored when the folder rests. */
-        void update(UnaryOperator<SyncRecord> change);
+        void tell(Event event);
 
-        void saveRecord();
-
-        /** Whether a command is waiting for the sync. */
+        /** Whether a command is publishing. */
         boolean hasCommand();
 
-        /** While the loop's thread holds this monitor, nothing interrupts it. */
-        Object interruptLock();
+        /** Whether a command has overtaken the running action. */
+        boolean isInterrupting();
 
-        /** Hears that another member asks for a file. Any thread may call it. */
-        void memberAsks();
-
-        /** Brings history and the working copy up to date with the table. Any other thread than the loop's may call it. */
+        /** Brings history and the working copy up to date with the table. The driver's thread must not call it. */
         void export();
-
-        /** Runs a task on the loop's thread. Any thread may call it. */
-        void post(Runnable task);
     }
 
-    final PathTable table;
-    final Replica replica;
-    final ChainTag tag;
-    final DiskFolder disk;
-    final FileReads reads;
-    final PathReview review;
-    final SyncFetches fetches;
-    final SyncSources sources;
-    final Chronicle chronicle;
-    final Lender lender;
-
-    /** What has been left out while a command was waiting. */
-    final Map<LeftOutReason, PathList.Builder> leftOut = new EnumMap<>(LeftOutReason.class);
+    /** Work that another thread leaves for the driver's. */
+    interface News {
+        void take() throws IOException, InterruptedException;
+    }
 
     private final SyncParts parts;
     private final Host host;
     private final SyncRecord sync;
     private final StoredTable file;
-    private final SyncCache cache;
-    private final Serving serving;
+    private final PathTable table;
+    private final Replica replica;
+    private final ChainTag tag;
+    private final DiskFolder disk;
+    private final FileReads reads;
+    private final PathReview review;
+    private final FileExchange exchange;
+    private final Chronicle chronicle;
+    private final FolderWatch watch;
+    private final WorkBudget.Job retries;
+    private final long retryNanos;
+    private final Queue<News> news = new ConcurrentLinkedQueue<>();
+    private final Map<LeftOutReason, PathList.Builder> leftOut = new EnumMap<>(LeftOutReason.class);
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private volatile @Nullable ArtifactVersion version;
-    private volatile boolean isClosed;
     private @Nullable ContentId body;
 
-    SyncSession(SyncParts parts, Host host, Path home, SyncTiming timing, RecentChanges changes)
+    SyncSession(SyncParts parts, Host host, SyncTiming timing, RecentChanges changes)
             throws AgentException, IOException, InterruptedException {
         this.parts = parts;
         this.host = host;
-        this.sync = host.record();
+        this.sync = host.saved().get();
+        this.retries = parts.work().newJob();
+        this.retryNanos = timing.settleNanos();
+        Path home = host.saved().home();
         Path root = sync.folder();
         boolean isOpen = false;
         try {
             this.file = open(StoredTable.open(home.resolve(TABLE)));
             this.table = new PathTable(file);
             this.version = file.version().orElse(null);
-            this.cache = new SyncCache(home.resolve("cache"), parts.room());
+            SyncCache cache = new SyncCache(home.resolve("cache"), parts.room());
             ServedCheckpoint checkpoints =
                     open(new ServedCheckpoint(home.resolve(CHECKPOINTS), parts.chains(), parts.library()));
             this.chronicle = open(new Chronicle(parts, sync, file, cache, checkpoints));
@@ -149,22 +143,11 @@ final class SyncSession implements AutoCloseable {
                     this::hashed));
             this.disk = new DiskFolder(
                     new DiskFolder.Parts(root, table, reads, review, parts.recorder(), this::tell, new FolderOwner()));
-            this.lender = open(new Lender(sync.artifact(), parts.history(), home.resolve("lent"), new LoanTerms()));
-            this.serving = open(new Serving(sync.artifact(), parts.transfers(), parts.hashes(), new Served()));
-            this.fetches = open(new SyncFetches(new SyncFetches.Parts(
-                    new Staging(root),
-                    timing,
-                    parts.clock(),
-                    parts.room(),
-                    parts.history(),
-                    content -> table.holding(content).findAny().isPresent(),
-                    this::findLocally,
-                    this::findSimilar,
-                    this::supplyChanged)));
-            this.sources = new SyncSources(parts, sync.artifact(), timing, fetches, cache);
+            this.watch = open(new FolderWatch(
+                    root, host, timing, changes, file, table, disk, parts.work().newJob()));
+            this.exchange = open(new FileExchange(parts, host, timing, file, table, cache, this::supplyChanged));
             this.tag = new ChainTag(
                     sync, parts.artifacts(), parts.chains(), parts.history(), checkpoints, new TagListener());
-
             parts.recorder().recover(root, this::tell);
             if (table.state().marker() == 0)
                 table.update(state -> state.selecting(sync.selection(), /* narrows= */ false));
@@ -172,8 +155,15 @@ final class SyncSession implements AutoCloseable {
             Deletions.Limits limits =
                     new Deletions.Limits(MAX_DELETED_FILES, parts.history().minBudgetBytes());
             this.replica = new Replica(
-                    new Member(parts.machine().value(), table, disk, tag, sources, limits, InstantSource.system()),
-                    isWriter() ? Replica.Role.WRITER : Replica.Role.READER);
+                    new Member(
+                            parts.machine().value(),
+                            table,
+                            disk,
+                            tag,
+                            exchange.sources(),
+                            limits,
+                            InstantSource.system()),
+                    role(/* isHeldUp= */ false));
             dispatchFetches();
             isOpen = true;
         } finally {
@@ -190,21 +180,36 @@ final class SyncSession implements AutoCloseable {
         LeftFile.deleteStagedFor(sync.folder());
         if (table.state().marker() == 0) Adoption.run(parts, sync, table, disk);
         if (isWriter()) chronicle.cacheAll();
-        host.update(SyncRecord::adopted);
+        host.saved().note(SyncRecord::adopted);
     }
 
-    boolean isWriter() {
-        return host.record().role() == SyncRole.WRITER;
+    private boolean isWriter() {
+        return host.saved().get().role() == SyncRole.WRITER;
     }
 
-    /** The signed record of the table's head, or of a version near it. Thread-safe. */
-    Optional<ArtifactVersion> version() {
-        return Optional.ofNullable(version);
+    private Replica.Role role(boolean isHeldUp) {
+        if (!isWriter()) return Replica.Role.READER;
+        return isHeldUp ? Replica.Role.HELD_UP_WRITER : Replica.Role.WRITER;
     }
+
+    // News
 
     /** Thread-safe. */
-    boolean isTracked(String path) {
-        return file.ask(() -> table.get(path).isTracked()).orElse(true);
+    void post(News work) {
+        news.add(work);
+        host.tell(Event.News.RESULT);
+    }
+
+    void takeNews() throws IOException, InterruptedException {
+        for (News next = news.poll(); next != null; next = news.poll()) next.take();
+    }
+
+    private void hashed(PathRow asked, Local result) {
+        post(() -> replica.hashed(asked, result));
+    }
+
+    private void supplyChanged(ContentId content) {
+        post(() -> replica.supplyChanged(content));
     }
 
     void askForTag() {
@@ -212,33 +217,40 @@ final class SyncSession implements AutoCloseable {
         replica.tagMayHaveMoved();
     }
 
-    /** Examines paths that may have changed. */
-    void look(List<String> paths) {
+    void expect(FeedEvent.Changed change) {
+        tag.expect(change);
+        replica.tagMayHaveMoved();
+    }
+
+    // The machine's actions
+
+    void lookAtEvents(List<String> paths) throws IOException {
+        look(watch.follow() ? List.of(RecentChanges.ALL) : paths);
+    }
+
+    private void look(List<String> paths) {
         if (!paths.isEmpty()) disk.forgetRules();
         if (paths.contains(RecentChanges.ALL)) replica.lookAtAll();
         else replica.look(paths);
     }
 
-    /** Looks for changes without events on another thread, and gives their paths to the listener on the loop's. */
-    void audit(Consumer<List<String>> listener) {
-        StoredTable.Frozen rows = file.freeze();
-        Thread.ofPlatform().daemon().name("audit a synced folder").start(() -> {
-            List<String> changed = findChanges(rows);
-            host.post(() -> listener.accept(changed));
-        });
+    void audit() {
+        watch.audit((changed, answer) -> post(() -> {
+            look(changed);
+            host.tell(answer);
+        }));
     }
 
-    private List<String> findChanges(StoredTable.Frozen rows) {
-        try (rows) {
-            return FolderAudit.findChanges(sync.folder(), rows, () -> isClosed);
-        } catch (MVStoreException closedOrDamaged) {
-            return List.of(RecentChanges.ALL);
-        }
-    }
-
-    void step() throws AgentException, IOException, InterruptedException {
+    /** Returns why the tag has not taken this machine's change, if receiving still works. */
+    Optional<AgentException> step(boolean isHeldUp) throws AgentException, IOException, InterruptedException {
+        takeNews(); // the last files that were hashed
+        replica.become(role(isHeldUp));
         try {
             replica.step();
+            return Optional.empty();
+        } catch (AgentException e) {
+            if (!tag.isRefused() || e.is(ErrorCode.TRACKER_UNREACHABLE)) throw e;
+            return Optional.of(e);
         } finally {
             tag.newest()
                     .filter(this::isHead)
@@ -259,29 +271,37 @@ final class SyncSession implements AutoCloseable {
         file.setVersion(signed);
     }
 
-    void dispatchFetches() {
-        tag.newest().or(this::version).ifPresent(signed -> fetches.dispatch(serving.follow(signed.scope(), body)));
+    private void dispatchFetches() {
+        tag.newest().or(this::version).ifPresent(signed -> exchange.dispatch(signed, body));
     }
 
-    /** The paths that {@link #retryFetches} and {@link #retryObstacles} look at. */
-    long countWaiting() {
-        return Stream.of(
-                        Obstacle.Reason.FETCHING,
-                        Obstacle.Reason.NO_SOURCE,
-                        Obstacle.Reason.NO_ROOM,
-                        Obstacle.Reason.NOT_WRITABLE,
-                        Obstacle.Reason.UNREADABLE)
-                .mapToLong(table::count)
-                .sum();
+    void probeFiles() {
+        table.waitingFor(Obstacle.Reason.UNFINISHED).forEach(reads::add);
+        replica.retry(Obstacle.Reason.OPEN);
     }
 
-    void retryFetches() throws IOException {
-        fetches.review(content -> table.wanting(content).findAny().isPresent());
+    void probeSources() throws IOException {
+        long lacking = table.count(Obstacle.Reason.NO_SOURCE);
+        if (lacking > 0 && lacking <= MAX_PROBED_PATHS) retryFetches();
+    }
+
+    private void retryFetches() throws IOException {
+        exchange.retry();
         dispatchFetches();
     }
 
     /** No event says that a disk has room again, or that an ignore file was closed. */
-    void retryObstacles() {
+    void retry(boolean isHeldUp) throws IOException {
+        replica.become(role(isHeldUp));
+        long waiting = count(
+                Obstacle.Reason.FETCHING,
+                Obstacle.Reason.NO_SOURCE,
+                Obstacle.Reason.NO_ROOM,
+                Obstacle.Reason.NOT_WRITABLE,
+                Obstacle.Reason.UNREADABLE);
+        if (waiting > MAX_PROBED_PATHS && !retries.isDue()) return;
+        retries.begin();
+        retryFetches();
         Stream.of(Obstacle.Reason.NOT_WRITABLE, Obstacle.Reason.NO_ROOM).forEach(replica::retry);
         disk.forgetRules();
         for (PathRow row : table.waitingFor(Obstacle.Reason.UNREADABLE).toList()) {
@@ -289,117 +309,160 @@ final class SyncSession implements AutoCloseable {
                 replica.look(List.of(row.path()));
             else reads.add(row);
         }
+        retries.end(WorkBudget.Kind.WAITING, retryNanos);
+    }
+
+    private long count(Obstacle.Reason... reasons) {
+        return Stream.of(reasons).mapToLong(table::count).sum();
     }
 
     /** Tells the others that this machine has all of its version, if it has. */
     void announceVersion() {
-        if (table.hasAll()) version().filter(this::isHead).ifPresent(serving::hasAllOf);
+        if (table.hasAll()) version().filter(this::isHead).ifPresent(exchange::announce);
     }
 
-    long countRows() {
-        return file.countRows();
-    }
-
-    /** The work that can wait until the folder rests. */
-    void tidy() throws IOException {
-        // Half a checkpoint would pass for a restore, after which the edits of a closed laptop become conflict copies.
-        synchronized (host.interruptLock()) {
-            if (Thread.currentThread().isInterrupted()) return;
-            replica.checkpoint();
-        }
-        if (fetches.isIdle() && replica.hasCaughtUp() && table.hasSelected()) new Staging(sync.folder()).delete();
-        cache.measure();
+    void rest() throws IOException {
+        host.saved().note(record -> record.selecting(table.state().selection()));
+        host.saved().flush();
+        replica.checkpoint();
+        exchange.rest(/* isComplete= */ replica.hasCaughtUp() && table.hasSelected());
         file.compact();
+        if (file.countRows() <= MAX_EAGER_EXPORT_ROWS) {
+            Future<?> _ = export();
+        }
     }
 
-    private void hashed(PathRow asked, Local result) {
-        host.post(() -> replica.hashed(asked, result));
+    Future<?> export() {
+        return chronicle.export(table.state().head());
     }
 
-    private void supplyChanged(ContentId content) {
-        host.post(() -> replica.supplyChanged(content));
+    void routine() {
+        exchange.sources().refresh();
+        askForTag();
+        Stream.of(
+                        Obstacle.Reason.NO_SOURCE,
+                        Obstacle.Reason.UNFINISHED,
+                        Obstacle.Reason.KEPT_BACK,
+                        Obstacle.Reason.LEFT_OVER)
+                .forEach(replica::retry);
     }
+
+    /** Notes the versions that other members have had, and returns whether those include all changes of this machine. */
+    boolean noteDelivered(List<ChainPosition.Parent> versions) {
+        versions.forEach(replica::delivered);
+        return !table.state().hasUnsent();
+    }
+
+    /** Returns false if the planner has other work first. */
+    boolean narrow(ChainPosition.Parent kept) throws IOException, InterruptedException {
+        if (replica.hasWork()) return false;
+        replica.narrow(kept);
+        return true;
+    }
+
+    /** Asks the tracker who may still borrow history, and returns whether this machine may publish. Thread-safe. */
+    boolean reviewRights() throws AgentException, IOException {
+        exchange.reviewLoans();
+        return tag.isWritable();
+    }
+
+    void becomeReader() {
+        host.saved().note(record -> record.as(SyncRole.READER));
+        replica.become(Replica.Role.READER);
+    }
+
+    // The requests of commands
+
+    /** Looks at every path for a command, whose allowances and message apply until {@link #endPublishing}. */
+    void beginPublishing(List<String> allowed, String message, boolean rereadsEdits) {
+        review.allow(allowed);
+        tag.setMessage(message);
+        look(List.of(RecentChanges.ALL));
+        askForTag();
+        Stream.of(Obstacle.Reason.KEPT_BACK, Obstacle.Reason.UNFINISHED).forEach(replica::reread);
+        if (rereadsEdits) replica.reread(Obstacle.Reason.STAYS_LOCAL);
+    }
+
+    /** Lets the paths go on that wait for one of these values of {@code --allow}. */
+    void confirm(List<String> allowed) {
+        if (allowsDeletions(allowed)) replica.confirmDeletions();
+        if (allowed.contains(Finding.Kind.EXCLUDED.word())) replica.confirmFormerlyIgnored();
+    }
+
+    static boolean allowsDeletions(List<String> allowed) {
+        return allowed.contains(Finding.Kind.DELETION.word()) || allowed.contains(Finding.Kind.EMPTY.word());
+    }
+
+    void endPublishing() {
+        review.allow(List.of());
+        tag.setMessage("");
+        announceVersion();
+    }
+
+    void select(PathSelection selection) {
+        replica.select(selection);
+    }
+
+    long takeBackDeletions(String path) {
+        return replica.takeBackDeletions(path);
+    }
+
+    // Questions
+
+    boolean hasFileIn(PathFilter filter) {
+        return table.below("")
+                .anyMatch(row -> row.head().exists()
+                        && !row.head().isFolder()
+                        && filter.selects(row.path(), /* isFolder= */ false));
+    }
+
+    /** What has been left out while a command was publishing. */
+    Map<LeftOutReason, PathList> leftOut() {
+        Map<LeftOutReason, PathList> lists = new EnumMap<>(LeftOutReason.class);
+        leftOut.forEach((reason, paths) -> lists.put(reason, paths.build()));
+        return lists;
+    }
+
+    TableView view() {
+        TableState state = table.state();
+        return new TableView(
+                replica.hasWork(),
+                replica.hasCaughtUp(),
+                reads.hasSmallFiles(),
+                table.countVacated(),
+                state.sending(),
+                state.hasUnsent(),
+                state.isNarrowing(),
+                count(Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE) > 0);
+    }
+
+    SyncReport report(Task task, @Nullable String newOwnerKey) {
+        boolean isPlanning = replica.hasWork() || !replica.hasCaughtUp();
+        return SyncReport.of(host.saved().get(), table, watch.failure(), isPlanning, task, newOwnerKey);
+    }
+
+    /** Null unless the disk has had every file of the head that this machine takes. */
+    Teammates.@Nullable Possession possession() {
+        TableState.Head head = table.state().head();
+        return head != null && table.hasSelected()
+                ? new Teammates.Possession(head.id(), table.hasAll(), replica.keepsAll())
+                : null;
+    }
+
+    /** The signed record of the table's head, or of a version near it. Thread-safe. */
+    Optional<ArtifactVersion> version() {
+        return Optional.ofNullable(version);
+    }
+
+    /** How much of the files that are on their way has yet to arrive. Thread-safe. */
+    long missingBytes() {
+        return exchange.missingBytes();
+    }
+
+    // What the parts hear from each other
 
     private void tell(AgentEvent event) {
         if (event instanceof AgentEvent.Warning warning) parts.notices().alert(Advice.of(warning.text()));
-    }
-
-    private final class Served implements FileSource {
-        /** A reader's edits and files that were ignored stay here. */
-        @Override
-        public Optional<FileBytes> find(ContentId content) {
-            host.memberAsks();
-            return cache.find(content)
-                    .or(() -> fetches.find(content))
-                    .or(() -> findOnDisk(
-                            content,
-                            row -> !row.isGuarded()
-                                    && (isWriter() || row.disk().has(row.base().entry()))));
-        }
-
-        @Override
-        public Optional<FileSource.Former> formerFor(PeerKey reader) {
-            return Optional.of(lender.to(reader));
-        }
-    }
-
-    private final class LoanTerms implements Lender.Owner {
-        @Override
-        public OptionalLong firstVersionFor(PeerKey reader) throws AgentException, IOException {
-            if (parts.artifacts().lookup().pinOwner(sync.artifact().owner()).equals(reader)) return OptionalLong.of(0);
-            return parts.writersOf(sync.artifact()).stream()
-                    .filter(writer -> PeerKey.parse(writer.key()).equals(reader))
-                    .mapToLong(writer -> Objects.requireNonNullElse(writer.firstNumber(), 0L))
-                    .findFirst();
-        }
-
-        @Override
-        public void export() {
-            host.export();
-        }
-    }
-
-    private Optional<FileBytes> findOnDisk(ContentId content, Predicate<PathRow> isMeant) {
-        for (PathRow row : file.ask(
-                        () -> table.holding(content).filter(isMeant).limit(4).toList())
-                .orElse(List.of())) {
-            Path location = PathNames.current().locate(sync.folder(), row.path());
-            try {
-                FileBytes bytes = FileBytes.whileUnchanged(location);
-                if (FileIdentity.of(location, LinkOption.NOFOLLOW_LINKS)
-                        .equals(row.disk().identity())) return Optional.of(bytes);
-            } catch (IOException gone) {
-                // Another path may have it.
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Stream<FileBytes> findLocally(ContentId content, boolean isInFolder) {
-        Stream<FileBytes> kept;
-        try {
-            Path former = parts.history().fileOf(sync.artifact(), content);
-            kept = Files.exists(former) ? Stream.of(FileBytes.of(former)) : Stream.empty();
-        } catch (IOException unreadable) {
-            kept = Stream.empty();
-        }
-        Stream<FileBytes> held =
-                version()
-                        .flatMap(signed -> parts.library()
-                                .filesOf(sync.artifact(), signed.scope())
-                                .find(content))
-                        .stream();
-        return Stream.of(isInFolder ? findOnDisk(content, _ -> true).stream() : Stream.<FileBytes>empty(), held, kept)
-                .flatMap(places -> places);
-    }
-
-    private List<Path> findSimilar(ContentId content) {
-        return file.ask(() -> table.wanting(content)
-                        .filter(row -> row.disk().entry() instanceof PathEntry.File)
-                        .limit(1)
-                        .map(row -> PathNames.current().locate(sync.folder(), row.path()))
-                        .toList())
-                .orElse(List.of());
     }
 
     private final class TagListener implements ChainTag.Listener {
@@ -410,7 +473,7 @@ final class SyncSession implements AutoCloseable {
             if (signed != null) setVersion(signed);
             List<String> authors = next.isRollback() ? List.of() : List.of(next.author());
             Instant time = signed == null ? Instant.now() : signed.time();
-            host.update(record -> record.noting(SyncChange.of(next.id().number(), authors, time, next.edits())));
+            host.saved().note(record -> record.noting(SyncChange.of(next.id().number(), authors, time, next.edits())));
         }
 
         @Override
@@ -437,12 +500,12 @@ final class SyncSession implements AutoCloseable {
 
         @Override
         public Collection<String> mounts() {
-            return host.record().mounts();
+            return host.saved().get().mounts();
         }
 
         @Override
         public void foundMount(String mount) {
-            host.update(record -> record.withMount(mount));
+            host.saved().note(record -> record.withMount(mount));
         }
 
         /** Later on, the user has chosen the other rules, or would not miss their files. */
@@ -459,15 +522,13 @@ final class SyncSession implements AutoCloseable {
         @Override
         public void placed(List<Folder.Placement> placements) {
             chronicle.placed(placements, isWriter());
-            for (Folder.Placement placement : placements) {
-                if (placement.next() instanceof PathEntry.File placed) fetches.placed(placed.content());
-            }
+            exchange.placed(placements);
         }
     }
 
     @Override
     public void close() {
-        isClosed = true;
+        retries.release();
         boolean isInterrupted = Thread.interrupted();
         while (!opened.isEmpty()) {
             try {

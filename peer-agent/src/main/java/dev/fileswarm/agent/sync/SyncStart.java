@@ -54,7 +54,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of {@code sync}, its preview, and the creation of a new artifact. The loop does all the rest. */
+/** The checks of {@code sync}, its preview, and the creation of a new artifact. The running sync does all the rest. */
 final class SyncStart {
 
     private final SyncParts parts;
@@ -163,7 +163,8 @@ final class SyncStart {
             Reference target = other.artifact().at(new Reference.Tag(other.tag()));
             boolean isSameTag = target.equals(sync.target());
             boolean overlaps = watched.startsWith(path) || path.startsWith(watched);
-            boolean hasMoved = other.sync() != null && Files.notExists(watched);
+            // Only this tag's folder is examined, since another one may lie on a disk that hangs.
+            boolean hasMoved = isSameTag && other.sync() != null && Files.notExists(watched);
             if (isSameTag ? watched.equals(path) || hasMoved : !overlaps) continue;
             throw ErrorCode.FILE_REFUSED.exception(
                     watched + " is already " + (other.sync() == null ? "watched for " : "synced with ")

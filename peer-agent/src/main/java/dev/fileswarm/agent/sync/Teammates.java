@@ -4,8 +4,6 @@ import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
-import dev.fileswarm.agent.sync.disk.SyncTiming;
-import dev.fileswarm.agent.sync.plan.Replica;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.tracker.SyncClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -16,16 +14,15 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the other members what this machine has, and learns that of them, through the tracker. Only the loop's thread uses it. */
-@NullMarked
+/** Tells the other members what this machine has, and learns that of them, through the tracker. Thread-safe. */
 final class Teammates {
     private static final Logger log = LoggerFactory.getLogger(Teammates.class);
 
@@ -39,37 +36,39 @@ final class Teammates {
     private final SyncClient tracker;
     private final PeerName self;
     private final Reference tag;
-    private final SyncTiming timing;
+
+    /** It is held during a request, so that the reports arrive in their order. */
+    private final Lock sending = new ReentrantLock();
 
     private volatile SyncClient.Report current =
             new SyncClient.Report(SyncClient.State.BEHIND, 0, null, false, false, null);
-    private SyncClient.@Nullable Report sent;
-    private long dueNanos = System.nanoTime();
+    private volatile SyncClient.@Nullable Report tried;
 
-    Teammates(SyncParts parts, Reference tag, SyncTiming timing) {
+    /** The head, when the disk has had all of its files that this machine takes. See {@link SyncClient.Report} for the rest. */
+    record Possession(ChainPosition.Parent head, boolean hasAll, boolean keepsAll) {}
+
+    /**
+     * Where this machine's changes are.
+     *
+     * @param versions those of which another member has had all files
+     * @param hasTaker whether a member is online that is going to fetch the changes
+     */
+    record Delivery(List<ChainPosition.Parent> versions, boolean hasTaker) {}
+
+    Teammates(SyncParts parts, Reference tag) {
         this.tracker = new SyncClient(parts.tracker());
         this.self = parts.machine();
         this.tag = tag;
-        this.timing = timing;
     }
 
-    /** Notes the sync's state, and sends it when it is due. A short pause lets the states of one save share a request. */
-    void update(SyncReport report, @Nullable SyncSession session) {
-        current = describe(report, session);
-        long soonNanos = System.nanoTime() + timing.quiet().toNanos() / 4;
-        if (sent != null && !current.equals(sent) && soonNanos - dueNanos < 0) dueNanos = soonNanos;
-        if (nanosToNext() > 0) return;
-        dueNanos = System.nanoTime() + 2 * timing.settleNanos();
-        sent = null;
-        try {
-            if (!report.isOffline()) send(current);
-        } catch (TrackerException e) {
-            log.debug("the state of the sync of {} is not reported: {}", tag, e.toString());
-        }
+    /** Notes the sync's state, and returns whether that is news to the others. */
+    boolean update(SyncReport report, @Nullable Possession possession) {
+        current = describe(report, report.problem() == null ? possession : null);
+        return !current.equals(tried);
     }
 
-    private SyncClient.Report describe(SyncReport report, @Nullable SyncSession session) {
-        boolean isCaughtUp = session != null && report.problem() == null && session.table.hasSelected();
+    private SyncClient.Report describe(SyncReport report, @Nullable Possession possession) {
+        boolean isCaughtUp = possession != null;
         SyncClient.State state = isCaughtUp ? SyncClient.State.CURRENT : SyncClient.State.BEHIND;
         String reason = null;
         if (report.status().state() == WatchStatus.State.PAUSED) {
@@ -84,58 +83,69 @@ final class Teammates {
                     .findFirst()
                     .orElse("some files need its user");
         }
-        if (session == null || !isCaughtUp)
+        if (possession == null)
             return new SyncClient.Report(state, current.version(), current.tree(), current.hasAll(), false, reason);
-        ChainPosition.Parent head =
-                Objects.requireNonNull(session.table.state().head()).id();
         return new SyncClient.Report(
                 state,
-                head.number(),
-                head.tree(),
-                session.table.hasAll(),
-                session.replica.keepsAll(),
+                possession.head.number(),
+                possession.head.tree(),
+                possession.hasAll,
+                possession.keepsAll,
                 report.waiting().isEmpty() ? null : "some files wait there");
     }
 
-    private void send(SyncClient.Report report) throws TrackerException {
-        tracker.report(tag, report);
-        sent = report;
-        dueNanos = System.nanoTime() + timing.minuteNanos();
+    /** Sends the state that was noted last, and returns whether the tracker has taken it. */
+    boolean tell() {
+        try {
+            send();
+            return true;
+        } catch (TrackerException | RuntimeException e) {
+            log.debug("the state of the sync of {} is not reported: {}", tag, e.toString());
+            return false;
+        }
     }
 
-    /** Thread-safe. */
+    private SyncClient.Report send() throws TrackerException {
+        sending.lock();
+        try {
+            SyncClient.Report report = current;
+            tried = report;
+            tracker.report(tag, report);
+            return report;
+        } finally {
+            sending.unlock();
+        }
+    }
+
     SyncClient.Report current() {
         return current;
     }
 
-    long nanosToNext() {
-        return dueNanos - System.nanoTime();
-    }
-
-    /** Tells the replica what the others have had, and returns whether one is online that is going to fetch this machine's changes. */
-    boolean checkDelivery(Replica replica) throws AgentException {
+    Delivery checkDelivery() throws AgentException {
         List<SyncClient.Member> others = others();
-        others.stream()
+        List<ChainPosition.Parent> versions = others.stream()
                 .filter(other -> other.report().hasAll())
                 .flatMap(Teammates::versionOf)
-                .forEach(replica::delivered);
-        return others.stream()
+                .toList();
+        boolean hasTaker = others.stream()
                 .anyMatch(other -> other.isPresent()
                         && switch (other.report().state()) {
                             case CURRENT -> other.report().hasAll();
                             case BEHIND -> other.report().reason() == null;
                             case PAUSED, STOPPED -> false;
                         });
+        return new Delivery(versions, hasTaker);
     }
 
-    /** Withdraws this machine's claim to keep the whole folder, and then returns the newest version that a present member keeps whole. */
+    /** Notes that this machine no longer claims to keep the whole folder. */
+    void withdrawClaim() {
+        SyncClient.Report last = current;
+        current = new SyncClient.Report(last.state(), last.version(), last.tree(), last.hasAll(), false, last.reason());
+    }
+
+    /** Sends the withdrawal of this machine's claim, and only then finds the newest version that a present member keeps whole. */
     Optional<ChainPosition.Parent> findKept() throws AgentException {
-        SyncClient.Report withdrawn = new SyncClient.Report(
-                current.state(), current.version(), current.tree(), current.hasAll(), false, current.reason());
-        TrackerProblems.explaining(() -> {
-            send(withdrawn);
-            return withdrawn;
-        });
+        TrackerProblems.explaining(this::send);
         return others().stream()
                 .filter(other -> other.isPresent() && other.report().keepsAll())
                 .flatMap(Teammates::versionOf)

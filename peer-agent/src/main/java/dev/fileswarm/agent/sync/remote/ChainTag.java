@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -96,7 +97,7 @@ public final class ChainTag implements Tag {
 
     private FeedEvent.@Nullable Changed announced;
     private boolean mustAsk = true;
-    private @Nullable Right right;
+    private final AtomicReference<@Nullable Right> right = new AtomicReference<>();
     private boolean isRefused;
     private String message = "";
 
@@ -156,18 +157,21 @@ public final class ChainTag implements Tag {
         message = text;
     }
 
-    /** Asks the tracker again, and fails unless this machine may publish. */
-    public void requireWritable() throws AgentException, IOException {
-        right = null;
-        right();
+    /** Asks the tracker again whether this machine may publish. Any thread may call it. */
+    public boolean isWritable() throws AgentException, IOException {
+        try {
+            right.set(readRight());
+            return true;
+        } catch (AgentException e) {
+            right.set(null);
+            if (e.is(ErrorCode.NOT_ALLOWED)) return false;
+            throw e;
+        }
     }
 
-    private Right right() throws AgentException, IOException {
-        if (right == null)
-            right = new Right(
-                    artifacts.moves().requireWritable(target),
-                    artifacts.readers().saltForPush(target.reference()));
-        return right;
+    private Right readRight() throws AgentException, IOException {
+        return new Right(
+                artifacts.moves().requireWritable(target), artifacts.readers().saltForPush(target.reference()));
     }
 
     /** Lets the next read take a change that the tracker has sent, instead of asking for it. */
@@ -438,8 +442,8 @@ public final class ChainTag implements Tag {
             throws AgentException, IOException, InterruptedException {
         if (newest == null || !idOf(newest).equals(parent.id())) return Optional.empty();
         isRefused = true;
-        Right used = right();
-        right = null; // a failure may come from a change of the writers or the readers
+        Right known = right.getAndSet(null); // a failure may come from a change of the writers or the readers
+        Right used = known == null ? readRight() : known;
         Change change = new Change(nextPosition(newest), 0, edits);
         Map<String, String> attributes = new HashMap<>(mark.attributes());
         used.salt.ifPresent(salt -> attributes.put(Scope.ATTRIBUTE, salt));
@@ -453,7 +457,7 @@ public final class ChainTag implements Tag {
                         used.permit,
                         new ChangeDraft(change, totals.sizeBytes(), totals.files(), message, attributes),
                         version -> beforeSending.accept(version.tree()));
-        right = used;
+        right.compareAndSet(null, used);
         isRefused = false;
         if (published.isEmpty()) return Optional.empty();
         ArtifactVersion version = published.get().version();

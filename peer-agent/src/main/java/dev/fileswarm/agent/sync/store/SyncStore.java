@@ -52,8 +52,13 @@ public final class SyncStore {
         return own;
     }
 
-    public void delete(SyncRecord record) throws IOException {
+    void deleteRecord(SyncRecord record) throws IOException {
         records.delete(nameOf(record));
+    }
+
+    /** Deletes the record and its folder. */
+    public void delete(SyncRecord record) throws IOException {
+        deleteRecord(record);
         Folders.deleteRecursively(folder.resolve(nameOf(record)));
     }
 
