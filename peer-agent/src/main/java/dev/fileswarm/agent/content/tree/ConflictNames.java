@@ -23,6 +23,8 @@ public final class ConflictNames {
     private static final Pattern EITHER_NAME =
             Pattern.compile("(?s)(.+) \\(conflict(?:,| from) ([^ ()]+)(?: [0-9]+)?\\)((?:\\.tar)?(?:\\.[^.]*)?)");
 
+    private static final String SPARE_MARK = " (former";
+
     private ConflictNames() {}
 
     /**
@@ -74,6 +76,15 @@ public final class ConflictNames {
     /** Returns a free name for a second file of this name that is in no conflict with the first, such as {@code draft (new).md}. */
     public static String forNewcomer(String name, Predicate<String> isTaken) {
         return free(name, " (new", isTaken);
+    }
+
+    /** Returns a free name for a synced folder that makes way for another, such as {@code data (former)}. */
+    public static String spare(String name, Predicate<String> isTaken) {
+        return free(name, SPARE_MARK, isTaken);
+    }
+
+    public static boolean isSpare(String name) {
+        return name.contains(SPARE_MARK);
     }
 
     private static Path free(Path file, String mark) {

@@ -39,8 +39,7 @@ public record PathSelection(List<String> include, List<String> exclude) {
         if (path.isEmpty()) return isTaken ? ALL : new PathSelection(List.of(), List.of("/*"));
         String pattern = patternOf(path);
         List<String> taken = new ArrayList<>(include);
-        List<String> left = new ArrayList<>(exclude);
-        left.removeIf(other -> !isName(other) && restAfter(path, other).isPresent());
+        List<String> left = new ArrayList<>(without(exclude, path));
         if (isTaken && !taken.isEmpty() && !PathFilter.of(taken, List.of()).selects(path, isFolder)) taken.add(pattern);
         if (isTaken != PathFilter.of(List.of(), left).selects(path, isFolder))
             left.add(isTaken ? NEGATION + pattern : pattern);
@@ -50,6 +49,31 @@ public record PathSelection(List<String> include, List<String> exclude) {
     /** The same after a move: each pattern that names the source, or a path in it, also applies at the target. */
     public PathSelection following(String from, String to) {
         return new PathSelection(following(include, from, to), following(exclude, from, to));
+    }
+
+    /** Whether a pattern of {@code --exclude} names a path, or one in it. */
+    public boolean hasExclusionAt(String path) {
+        return exclude.stream().anyMatch(pattern -> restAfter(path, pattern).isPresent());
+    }
+
+    /** The same without the exclusions that name the target of a folder's move, so that only those of its source apply there. */
+    public PathSelection makingWay(String from, String to) {
+        List<String> left = new ArrayList<>(without(exclude, to));
+        boolean isNamed = new PathSelection(include, left).hasExclusionAt(to);
+        if (isNamed && PathFilter.of(List.of(), exclude).selects(from, /* isFolder= */ true))
+            left.add(NEGATION + patternOf(to));
+        return new PathSelection(include, left);
+    }
+
+    /** The same without the patterns that begin with a path. Call it after {@link #following}, since no include means everything. */
+    public PathSelection forgetting(String path) {
+        return new PathSelection(without(include, path), without(exclude, path));
+    }
+
+    private static List<String> without(List<String> patterns, String path) {
+        return patterns.stream()
+                .filter(pattern -> isName(pattern) || restAfter(path, pattern).isEmpty())
+                .toList();
     }
 
     private static List<String> following(List<String> patterns, String from, String to) {

@@ -65,11 +65,15 @@ final class Draft {
         return new Draft(table).move(move);
     }
 
+    /** Whether the tag still has what the user has moved, or an edit of it. */
+    static boolean hasSource(PathTable table, Moves.Move move) {
+        PathRow source = table.get(move.from());
+        return source.head().exists() && source.head().continues(source.base().revision());
+    }
+
     /** Moves the heads, whatever the disk has of them. So a colleague's edit follows the move. */
     boolean move(Moves.Move move) {
-        PathRow source = table.get(move.from());
-        if (!source.head().exists()
-                || !source.head().continues(source.base().revision())
+        if (!hasSource(table, move)
                 || table.get(move.to()).head().exists()
                 || table.get(move.to()).isGuarded()
                 || TreePaths.isWithin(move.to(), move.from())

@@ -53,15 +53,15 @@ final class Incoming implements Tag.Reader {
         // After a crash, a rename is recognised by the bases before it.
         if (!isOwn && !moveSources.isEmpty()) table.commit(/* isDurable= */ false);
         for (Moves.Move move : Moves.Move.in(edits)) {
-            table.update(
-                    state -> state.selecting(state.selection().following(move.from(), move.to()), state.isNarrowing()));
+            table.selectAfterMove(
+                    move.from(), move.to(), table.get(move.from()).head().isFolder());
             move(move, byPath, version.id().number(), isOwn);
         }
         for (int at = 0; at < edits.size(); at++) {
             Edit edit = edits.get(at);
             PathRow row = withHead(table.get(edit.path()), heads.get(at));
-            table.put(guardedIfIgnored(isOwn ? afterOwn(row, edit, version) : afterForeign(row, edit, version))
-                    .agreed());
+            table.put(table.agreed(
+                    guardedIfIgnored(isOwn ? afterOwn(row, edit, version) : afterForeign(row, edit, version))));
         }
         countDeletions(version, edits, former, isOwn);
         table.update(state -> state.at(former.after(version.id(), edits)));

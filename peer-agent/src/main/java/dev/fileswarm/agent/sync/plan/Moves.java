@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.plan;
 
+import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.sync.table.Base;
 import dev.fileswarm.agent.sync.table.Local;
@@ -13,26 +14,32 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the moves of this machine's user, and repeats those of the others.
+ * Repeats the moves of the other members, and moves the bases for any published move.
  *
  * <p>A move changes the paths of bases, and nothing else. The ordinary rules then take an edit or a new file along. If a move cannot be
  * repeated, those rules delete the source and fetch the target, which loses nothing.
  */
 @NullMarked
 final class Moves {
+    /** The user may rename a file again while the sync does. */
+    private static final int MAX_TRIES = 8;
+
     private final PathTable table;
+    private final OwnMoves own;
     private final Folder folder;
     private final List<String> renamed = new ArrayList<>();
 
     Moves(PathTable table, Folder folder) {
         this.table = table;
         this.folder = folder;
+        this.own = new OwnMoves(table, folder);
     }
 
     record Move(String from, String to) {
@@ -57,26 +64,13 @@ final class Moves {
         }
     }
 
-    /** The unpublished move of which a row is the source or the target. It needs a vacated source and a free target. */
-    Optional<Move> at(PathRow row) {
-        return Stream.concat(
-                        table.arrivalsOf(row)
-                                .filter(arrival -> isMove(row, arrival))
-                                .map(arrival -> new Move(row.path(), arrival.path())),
-                        table.sourcesOf(row)
-                                .filter(source -> isMove(source, row))
-                                .map(source -> new Move(source.path(), row.path())))
-                .findFirst();
-    }
-
-    /** A new folder often gets the inode of a deleted one, so one of its files has to have come along. */
-    private boolean isMove(PathRow source, PathRow arrival) {
-        if (!isSameFile(source, arrival)) return false;
-        Move move = new Move(source.path(), arrival.path());
-        return !arrival.disk().isFolder()
-                || table.below(source.path())
-                        .anyMatch(inner -> inner.base().entry() instanceof PathEntry.File
-                                && isSameFile(inner, table.get(move.apply(inner.path()))));
+    /** A free path beside a folder that has to make way for another. */
+    static String spareNameOf(PathTable table, String path, Predicate<String> isTaken) {
+        String parent = TreePaths.parent(path);
+        return TreePaths.child(parent, ConflictNames.spare(TreePaths.name(path), name -> {
+            String spare = TreePaths.child(parent, name);
+            return !table.get(spare).equals(PathRow.empty(spare)) || isTaken.test(spare);
+        }));
     }
 
     /** Whether one row's disk has the file of another's base, which may only have been renamed. */
@@ -88,30 +82,44 @@ final class Moves {
                         .equals(arrival.disk().identity().withoutChangeTime());
     }
 
-    /** Where the disk has what the bases know by this path. */
-    private String locate(String path) {
-        if (path.isEmpty()) return path;
-        PathRow row = table.get(path);
-        return table.arrivalsOf(row)
-                .filter(arrival -> isMove(row, arrival))
-                .map(PathRow::path)
-                .findFirst()
-                .orElseGet(() -> placeInFolder(path));
-    }
-
-    private String placeInFolder(String path) {
-        return TreePaths.child(locate(TreePaths.parent(path)), TreePaths.name(path));
-    }
-
     /** Repeats a colleague's move on the disk. If the user has moved the same source, the colleague's move wins. */
     void follow(Move move, long version) throws IOException, InterruptedException {
+        PathRow target = table.get(move.to);
+        // The tag has deleted the folder of that name, and this disk still has it.
+        if (target.base().revision().isFolder()
+                && !target.head().exists()
+                && target.disk().isFolder())
+            repeat(new Move(move.to, spareNameOf(table, move.to, _ -> false)), version);
+        repeat(move, version);
+    }
+
+    private void repeat(Move move, long version) throws IOException, InterruptedException {
         if (table.get(move.to).base().exists()) return;
-        if (TreePaths.isBelow(placeInFolder(move.to), locate(move.from))) undoMovesAbove(move.to);
-        Move onDisk = new Move(locate(move.from), placeInFolder(move.to));
-        Local source = table.get(onDisk.from).disk();
-        if (!source.exists()
-                || source.isFolder() != table.get(move.from).base().revision().isFolder()) return;
-        if (onDisk.from.equals(onDisk.to) || renameWithDeletions(onDisk, version)) moveBases(move, version);
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            if (TreePaths.isBelow(own.placeInFolder(move.to), own.locate(move.from))) undoMovesAbove(move.to);
+            Move onDisk = new Move(own.locate(move.from), own.placeInFolder(move.to));
+            Local source = table.get(onDisk.from).disk();
+            boolean isThere = source.exists()
+                    && source.isFolder()
+                            == table.get(move.from).base().revision().isFolder();
+            if (isThere && (onDisk.from.equals(onDisk.to) || renameWithDeletions(onDisk, version))) {
+                moveBases(move, version);
+                return;
+            }
+            if (!lookAgain(move, onDisk)) return;
+        }
+    }
+
+    /** The events of the user's last renames may be late. Returns whether the table was out of date. */
+    private boolean lookAgain(Move move, Move onDisk) {
+        Supplier<List<PathRow>> ends =
+                () -> List.of(table.get(own.locate(move.from)), table.get(own.placeInFolder(move.to)));
+        List<PathRow> before = ends.get();
+        Scanner scanner = new Scanner(table, folder);
+        Stream.of(onDisk.from, onDisk.to).forEach(path -> scanner.look(path, /* isDeep= */ false));
+        own.lookForTargets(Stream.concat(table.above(move.from).stream(), Stream.of(table.get(move.from)))
+                .toList());
+        return !ends.get().equals(before);
     }
 
     /**
@@ -133,7 +141,7 @@ final class Moves {
     /** Drops the user's moves that would make a cycle with a colleague's. */
     private void undoMovesAbove(String path) throws IOException, InterruptedException {
         for (PathRow above : table.above(path)) {
-            Move back = new Move(locate(above.path()), placeInFolder(above.path()));
+            Move back = new Move(own.locate(above.path()), own.placeInFolder(above.path()));
             if (!back.from.equals(back.to)) rename(back);
         }
     }
@@ -162,13 +170,14 @@ final class Moves {
     }
 
     /** Ignored files go along, and their new paths may not be ignored. The guards have to outlast a crash. */
-    private void guardTargets(Move move) {
-        List<PathRow> local = table.subtree(move.from).stream()
-                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED)
-                        || (row.isGuarded() && row.disk().exists()))
+    void guardTargets(Move move) {
+        List<PathRow> targets = table.subtree(move.from).stream()
+                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED) || row.isGuarded())
+                .map(row -> table.get(move.apply(row.path())))
+                .filter(target -> !target.isGuarded() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED))
                 .toList();
-        local.forEach(row -> table.put(table.get(move.apply(row.path())).guarded(true)));
-        if (!local.isEmpty()) table.commit(/* isDurable= */ true);
+        targets.forEach(target -> table.put(target.guarded(true)));
+        if (!targets.isEmpty()) table.commit(/* isDurable= */ true);
     }
 
     /** Call this once the bases have moved. A change just before a rename has had its event under the former path. */
@@ -191,11 +200,17 @@ final class Moves {
 
     /** Call this when the disk has the move. */
     void moveBases(Move move, long version) {
+        boolean isNameTaken = table.get(move.from).disk().exists();
+        if (isNameTaken) renamed.add(move.from);
         for (PathRow row : table.subtree(move.from)) {
             PathRow target = table.get(move.apply(row.path()));
+            boolean isIgnored = row.disk().isBlockedBy(Obstacle.Reason.IGNORED);
             boolean isGuardMoved =
-                    row.isGuarded() && !row.disk().exists() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED);
-            table.put(row.with(Base.NONE).with(PathRow.Hold.NONE));
+                    (row.isGuarded() || isIgnored) && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED);
+            // What has taken the name was examined as a synced path, to which neither the patterns nor the review
+            // apply.
+            Local left = row.disk().exists() && !isIgnored ? Local.UNSEEN : row.disk();
+            table.put(row.with(Base.NONE).with(PathRow.Hold.NONE).with(left));
             // Not every disk shows its links.
             if (row.base().entry() instanceof PathEntry.Link && !target.disk().exists())
                 target = target.with(Local.UNSEEN);

@@ -40,6 +40,7 @@ final class Round {
     private final PathTable table;
     private final Replica.Role role;
     private final Moves moves;
+    private final OwnMoves ownMoves;
     private final Draft draft;
     private final Draft reverts;
 
@@ -57,19 +58,19 @@ final class Round {
         this.table = member.table();
         this.role = role;
         this.moves = new Moves(table, member.folder());
+        this.ownMoves = new OwnMoves(table, member.folder());
         this.draft = new Draft(table);
         this.reverts = new Draft(table);
     }
 
     /** Returns false if another member's change has come first. */
     boolean run() throws AgentException, IOException, InterruptedException {
-        List<PathRow> rows = table.list(PathTable.Index.DUE).limit(MAX_ROWS).toList();
+        List<PathRow> rows = dueRows();
         if (lookAtUnseen(rows)) return true;
-        if (role == Replica.Role.WRITER) {
-            rows.forEach(row ->
-                    moves.at(row).filter(move -> !draft.touches(move.from())).ifPresent(draft::move));
-            if (!draft.isEmpty()) return publish(draft, SyncMark.AUTOMATIC);
-        }
+        if (ownMoves.lookForTargets(rows)) rows = dueRows();
+        if (role == Replica.Role.WRITER) ownMoves.draft(rows, draft);
+        if (!draft.isEmpty()) return publish(draft, SyncMark.AUTOMATIC);
+        ownMoves.leaveUnpublished(rows, role == Replica.Role.HELD_UP_WRITER);
         hasOnlyRead = mayOnlyRead && role == Replica.Role.WRITER && readNew(rows);
         if (hasOnlyRead) return true;
         plan(rows);
@@ -81,6 +82,10 @@ final class Round {
             place();
             moves.lookAtRenamed();
         }
+    }
+
+    private List<PathRow> dueRows() {
+        return table.list(PathTable.Index.DUE).limit(MAX_ROWS).toList();
     }
 
     boolean hasOnlyRead() {
@@ -114,15 +119,12 @@ final class Round {
     }
 
     private void plan(List<PathRow> rows) throws IOException, InterruptedException {
-        for (PathRow row : rows)
-            table.put(Planner.withoutDoubt(table.get(row.path()).agreed(), member.sources()));
+        for (PathRow row : rows) table.put(Planner.withoutDoubt(table.agreed(table.get(row.path())), member.sources()));
         List<PathRow> sent = new ArrayList<>();
         List<String> taken = new ArrayList<>();
         for (PathRow due : rows) {
             PathRow row = table.get(due.path());
-            boolean isMoved = role == Replica.Role.HELD_UP_WRITER
-                    && moves.at(row).filter(move -> Draft.canMove(table, move)).isPresent();
-            if (isMoved) {
+            if (role == Replica.Role.HELD_UP_WRITER && ownMoves.isPending(row)) {
                 park(row, Obstacle.Reason.UNPUBLISHED);
                 continue;
             }
@@ -366,6 +368,9 @@ final class Round {
     }
 
     private void place(PathRow row) {
+        // After a kill, the new folder must not pass for one by which the user has displaced the base's.
+        if (row.head().isFolder() && row.isVacated())
+            table.put(row.with(Base.of(row.base().revision())));
         placements.put(row.path(), new Folder.Placement(row, row.head().entry()));
     }
 

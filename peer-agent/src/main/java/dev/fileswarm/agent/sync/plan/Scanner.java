@@ -17,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 /** Brings the table's view of the disk up to date. An obstacle hides what is below it, and that is never taken as deleted. */
 @NullMarked
 record Scanner(PathTable table, Folder folder) {
+    /** How often a folder is listed in which the user goes on renaming. */
+    private static final int MAX_LISTINGS = 8;
+
     /**
      * Examines a path. A folder is listed if it is new to the table.
      *
@@ -41,16 +44,42 @@ record Scanner(PathTable table, Folder folder) {
     /** Examines several paths, and those in a new folder only once. */
     void look(Collection<String> paths) {
         Set<String> listed = new HashSet<>();
-        Set<String> left = new HashSet<>();
         for (String path : paths) {
             if (Stream.iterate(path, above -> !above.isEmpty(), TreePaths::parent)
                     .anyMatch(listed::contains)) continue;
             look(path, /* isDeep= */ false).ifPresent(listed::add);
-            PathRow row = table.get(path);
-            if (row.base().exists() && !row.disk().exists() && table.isReachable(path))
-                left.add(TreePaths.parent(path));
         }
-        left.forEach(this::lookForArrivals);
+    }
+
+    /**
+     * Looks in some folders for the new names of vacated paths. It leaves any other file to its event, since that file's own former
+     * name may not be known as vacated yet.
+     */
+    void lookForMoved(Collection<String> parents) {
+        for (String parent : parents) {
+            try {
+                boolean isWhole = false;
+                for (int tries = 0; tries < MAX_LISTINGS && !isWhole; tries++) {
+                    isWhole = true;
+                    for (String name : folder.list(parent)) isWhole &= lookIfMoved(TreePaths.child(parent, name));
+                }
+            } catch (IOException e) {
+                if (!parent.isEmpty()) look(parent, /* isDeep= */ true);
+            }
+        }
+    }
+
+    /** Returns false if the path is gone again. */
+    private boolean lookIfMoved(String path) {
+        PathRow row = table.get(path);
+        if (row.disk().exists() && !row.disk().isOpenFolder() && !row.disk().isBlockedBy(Obstacle.Reason.UNSEEN))
+            return true;
+        Local found = folder.examine(row);
+        boolean isOther = found.isBlockedBy(Obstacle.Reason.UNREAD)
+                && table.sourcesOf(row.with(found)).findAny().isEmpty();
+        if (!found.exists() || isOther || found.equals(row.disk())) return found.exists();
+        look(path, /* isDeep= */ false);
+        return table.get(path).disk().exists();
     }
 
     /** Finds the new paths in a folder and in those below it. An ignored file can get a guard only once it has a row. */
@@ -61,7 +90,7 @@ record Scanner(PathTable table, Folder folder) {
         table.below(path).filter(row -> row.disk().isOpenFolder()).forEach(row -> lookForArrivals(row.path()));
     }
 
-    /** The event for a new path, such as the new name of a renamed one, may be late. */
+    /** The event for a new path may be late. */
     private void lookForArrivals(String parent) {
         try {
             for (String name : folder.list(parent)) {
@@ -128,9 +157,10 @@ record Scanner(PathTable table, Folder folder) {
 
     /** An ignored file that has vanished keeps a guard until the next planning, since it may have been moved with its folder. */
     private void set(PathRow row, Local found) {
-        boolean hasVanished = row.disk().isBlockedBy(Obstacle.Reason.IGNORED) && !found.exists();
+        boolean hasVanished = row.disk().isBlockedBy(Obstacle.Reason.IGNORED)
+                && (!found.exists() || table.isBelowDisplaced(row.path()));
         boolean isGuarded = !found.isBlockedBy(Obstacle.Reason.IGNORED) && (row.isGuarded() || hasVanished);
-        table.put(row.with(found).guarded(isGuarded).agreed());
+        table.put(table.agreed(row.with(found).guarded(isGuarded)));
         table.commitIfLarge();
     }
 

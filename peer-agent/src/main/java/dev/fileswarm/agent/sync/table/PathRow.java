@@ -60,8 +60,24 @@ public record PathRow(
         return head.exists() || base.exists();
     }
 
+    /** Whether the disk has something else in the place of the base's folder, which may have been moved. The next round decides that. */
+    public boolean isDisplaced() {
+        return base.revision().isFolder()
+                && !base.isDoubted()
+                && base.identity().inode() != 0
+                && disk.identity().inode() != 0
+                && !base.identity().equals(disk.identity());
+    }
+
+    /** Whether the path may be the source of a move that this machine's user has made. */
+    public boolean isVacated() {
+        return isDisplaced()
+                || (!disk.exists() && !base.isDoubted() && !base.identity().equals(Local.NO_IDENTITY));
+    }
+
     /** Advances the base if the disk has the head, and otherwise keeps the base's identity current. */
     public PathRow agreed() {
+        if (isDisplaced() && (disk.isFolder() || !disk.has(head.entry()))) return this;
         boolean isUnchanged =
                 disk.isBlockedBy(Obstacle.Reason.UNREAD) && disk.identity().equals(base.identity());
         if (isUnchanged && base.entry() instanceof PathEntry.File file)
@@ -78,7 +94,7 @@ public record PathRow(
     /** Whether nothing is to be done. */
     public boolean isSettled() {
         if (disk.isBlockedBy(Obstacle.Reason.IGNORED)) return !isTracked();
-        return disk.has(head.entry()) && disk.has(base.entry()) && !base.isDoubted() && !isGuarded;
+        return disk.has(head.entry()) && disk.has(base.entry()) && !base.isDoubted() && !isGuarded && !isDisplaced();
     }
 
     /** The file that the disk is to get. */

@@ -39,6 +39,9 @@ public final class PathTable implements TreeState {
 
     private static final int MAX_UNCOMMITTED_ROWS = 20_000;
 
+    /** Begins the key of a path from which a folder has moved, while an exclusion has stayed with the name. */
+    private static final String LEFT_BEHIND = "l";
+
     private static final HexFormat HEX = HexFormat.of();
 
     /** Sorts after every path and every key of the same index. */
@@ -48,6 +51,8 @@ public final class PathTable implements TreeState {
     public enum Index {
         DUE('d'),
         HELD('h'),
+        /** See {@link PathRow#isDisplaced}. */
+        DISPLACED('p'),
         /** The conflict copies on the disk. */
         CONFLICTS('c'),
         /** The small synced files that have changed, and are not hashed yet. */
@@ -78,7 +83,24 @@ public final class PathTable implements TreeState {
     public void update(UnaryOperator<TableState> change) {
         PathSelection former = state.selection();
         state = change.apply(state);
-        if (!state.selection().equals(former)) filter = state.selection().filter();
+        if (state.selection().equals(former)) return;
+        filter = state.selection().filter();
+        pathsAfter(LEFT_BEHIND).forEach(path -> storage.removeKey(LEFT_BEHIND + path));
+    }
+
+    /** Makes the selection follow a move. An exclusion that one folder has left behind does not catch the next one that moves there. */
+    public void selectAfterMove(String from, String to, boolean isFolder) {
+        PathSelection next = state.selection();
+        if (!next.hasPatterns()) return;
+        if (isFolder && (LEFT_BEHIND + to).equals(storage.ceilingKey(LEFT_BEHIND + to))) {
+            storage.removeKey(LEFT_BEHIND + to);
+            next = next.makingWay(from, to);
+        }
+        next = next.following(from, to);
+        if (isFolder && ConflictNames.isSpare(TreePaths.name(from))) next = next.forgetting(from);
+        else if (isFolder && next.hasExclusionAt(from)) storage.addKey(LEFT_BEHIND + from);
+        state = state.selecting(next, state.isNarrowing());
+        filter = next.filter();
     }
 
     /** Whether this machine takes a path. It takes every ignore file, since it would otherwise publish what that leaves out. */
@@ -146,7 +168,8 @@ public final class PathTable implements TreeState {
         if (disk.entry() instanceof PathEntry.File file) prefixes.add(prefixOf('o', file.content()));
         if (wanted != null) prefixes.add(prefixOf('w', wanted.content()));
         if (isArrival(row)) prefixes.add(prefixOf('a', disk.identity()));
-        if (isVacated(row)) prefixes.add(prefixOf('v', row.base().identity()));
+        if (row.isVacated()) prefixes.add(prefixOf('v', row.base().identity()));
+        if (row.isDisplaced()) prefixes.add(Index.DISPLACED.prefix);
         if (row.waiting() != null) prefixes.add(prefixOf(row.waiting().reason()));
         if (row.hold() == PathRow.Hold.HELD) prefixes.add(Index.HELD.prefix);
         if (disk.exists() && ConflictNames.isOfEitherKind(TreePaths.name(row.path())))
@@ -178,14 +201,8 @@ public final class PathTable implements TreeState {
 
     /** Whether a path may be the target of a move that this machine's user has made. */
     private static boolean isArrival(PathRow row) {
-        return !row.base().exists() && (row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.Reason.UNREAD));
-    }
-
-    /** The same for its source. */
-    private static boolean isVacated(PathRow row) {
-        return !row.disk().exists()
-                && !row.base().isDoubted()
-                && !row.base().identity().equals(Local.NO_IDENTITY);
+        if (row.base().exists()) return row.isDisplaced() && row.disk().isOpenFolder();
+        return row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.Reason.UNREAD);
     }
 
     public Stream<PathRow> list(Index index) {
@@ -265,7 +282,7 @@ public final class PathTable implements TreeState {
 
     /** The new paths at which the file of a vacated base lies now. */
     public Stream<PathRow> arrivalsOf(PathRow source) {
-        if (!isVacated(source)) return Stream.empty();
+        if (!source.isVacated()) return Stream.empty();
         return rowsAfter(prefixOf('a', source.base().identity()));
     }
 
@@ -317,6 +334,16 @@ public final class PathTable implements TreeState {
         for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1))
             rows.add(get(path.substring(0, end)));
         return rows;
+    }
+
+    /** Whether the disk and the bases may mean two different folders by a path above this one. */
+    public boolean isBelowDisplaced(String path) {
+        return above(path).stream().anyMatch(PathRow::isDisplaced);
+    }
+
+    /** Applies {@link PathRow#agreed}, unless the row's disk and base may belong to two different folders. */
+    public PathRow agreed(PathRow row) {
+        return isBelowDisplaced(row.path()) ? row : row.agreed();
     }
 
     /** Whether the disk has a folder without an obstacle at each path above this one. */

@@ -37,9 +37,19 @@ class ReplicaSimulationTest {
     }
 
     @Test
+    void folders_that_swap_or_lose_their_names_stay_themselves_on_every_member() {
+        Set<Story.Mishap> mishaps = EnumSet.allOf(Story.Mishap.class);
+        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ false).reusingNames(), story -> {
+            story.run();
+            story.heal();
+            story.team.assertAllIsWell();
+        });
+    }
+
+    @Test
     void a_lone_author_gets_no_conflict_and_keeps_the_folder_as_it_was_left() {
         Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.OUTAGES, Story.Mishap.KILLS, Story.Mishap.LOST_ANSWERS);
-        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ true), story -> {
+        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ true).reusingNames(), story -> {
             story.run();
             story.heal();
             story.team.assertAllIsWell();

@@ -14,6 +14,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A random week of a team. Each seed has its own mix of mishaps, so that the rare ones also meet quiet surroundings. */
@@ -51,6 +53,7 @@ final class Story {
     private final Map<SimulatedMachine, MemoryStorage> homes = new HashMap<>();
     private final Map<SimulatedMachine, SortedMap<String, PathEntry>> folders = new HashMap<>();
     private SimulatedTracker.Backup trackerBackup;
+    private boolean reusesNames;
 
     /** @param hasOneAuthor whether only the first machine's user changes files */
     Story(long seed, Set<Mishap> possible, boolean hasOneAuthor) {
@@ -64,8 +67,16 @@ final class Story {
         team.log("seed " + seed + " with " + mishaps);
     }
 
+    /** Makes the users also swap paths, and take their names again at once. */
+    Story reusingNames() {
+        reusesNames = true;
+        return this;
+    }
+
     void run() {
         for (int count = 10 + random.nextInt(110); count > 0; count--) {
+            if (reusesNames && random.nextInt(6) == 0) reuseName(any(authors));
+            if (reusesNames && random.nextInt(60) == 0) probeRotation();
             int choice = random.nextInt(100);
             if (choice < 35) edit(any(authors));
             else if (choice < 70) work(any(team.machines));
@@ -116,6 +127,61 @@ final class Story {
                     team.move(machine, path, other);
             }
         }
+    }
+
+    private void reuseName(SimulatedMachine machine) {
+        List<String> folders = machine.disk.nodes.keySet().stream()
+                .filter(machine.disk::isFolder)
+                .toList();
+        if (machine.isGone || folders.isEmpty()) return;
+        String path = any(folders);
+        String other = random.nextBoolean() ? any(folders) : newPath(machine);
+        if (TreePaths.isWithin(other, path) || TreePaths.isWithin(path, other)) return;
+        boolean isSwap = machine.disk.nodes.containsKey(other);
+        if (isSwap) team.move(machine, other, "aside");
+        team.move(machine, path, other);
+        if (isSwap) team.move(machine, "aside", path);
+        else team.write(machine, path + "/" + any(NAMES));
+    }
+
+    /** An author rotates some folders, or shifts their names and takes the first again. Each colleague's own folders get the new names. */
+    private void probeRotation() {
+        SimulatedMachine author = any(authors);
+        if (team.isTrackerAway || !author.isWriter || !author.isRunning()) return;
+        author.holdUp(false);
+        team.settle();
+        String prefix = "ring" + team.tracker.nextId().tree().content().shortForm() + "-";
+        int size = 1 + random.nextInt(3);
+        for (int at = 0; at < size; at++) team.write(author, prefix + at + "/file");
+        team.settle();
+        Map<SimulatedMachine, List<Long>> inodes = new LinkedHashMap<>();
+        for (SimulatedMachine machine : team.running().toList()) {
+            if (!machine.table.state().selection().hasPatterns())
+                inodes.put(machine, inodesOf(machine, IntStream.range(0, size).mapToObj(at -> prefix + at)));
+        }
+        if (!inodes.containsKey(author)) return;
+
+        boolean isRing = size > 1 && random.nextBoolean();
+        for (int at = size; at > 0; at--) team.move(author, prefix + (at - 1), prefix + at);
+        if (isRing) team.move(author, prefix + size, prefix + 0);
+        else team.write(author, prefix + 0 + "/file");
+        if (mishaps.contains(Mishap.KILLS)) any(team.machines).callsToKill = random.nextInt(8);
+        for (int count = random.nextInt(4); count > 0; count--) work(any(team.machines));
+        team.settle();
+        for (SimulatedMachine machine : inodes.keySet()) {
+            machine.callsToKill = -1;
+            machine.start();
+        }
+        team.settle();
+        inodes.forEach((machine, former) -> assertThat(inodesOf(
+                        machine, IntStream.rangeClosed(1, size).mapToObj(at -> prefix + (isRing ? at % size : at))))
+                .as("the moved folders of %s", machine.name)
+                .isEqualTo(former));
+    }
+
+    private static List<Long> inodesOf(SimulatedMachine machine, Stream<String> paths) {
+        return paths.map(path -> machine.disk.nodes.containsKey(path) ? TeamFixture.inodeOf(machine, path) : 0L)
+                .toList();
     }
 
     /** Some of what the agent does, so that its table is often out of date. */

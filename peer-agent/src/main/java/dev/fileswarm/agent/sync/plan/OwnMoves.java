@@ -1,0 +1,136 @@
+package dev.fileswarm.agent.sync.plan;
+
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.sync.plan.Moves.Move;
+import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.protocol.chain.PathEntry;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Recognises the moves of this machine's user by the identities of the bases, and drafts them.
+ *
+ * <p>A file has moved only if its path is absent, since an editor saves by renaming the former file. A folder has also moved if it is
+ * {@linkplain PathRow#isDisplaced displaced}. Each published move has a free target, so a folder whose name another one takes goes to a
+ * spare name first. A swap is then two versions, and every member can stop or be killed between them.
+ */
+@NullMarked
+record OwnMoves(PathTable table, Folder folder) {
+    /** The unpublished move of which a row is the source or the target. */
+    Optional<Move> at(PathRow row) {
+        return from(row).or(() -> to(row));
+    }
+
+    private Optional<Move> from(PathRow source) {
+        return table.arrivalsOf(source)
+                .filter(arrival -> isMove(source, arrival))
+                .map(arrival -> new Move(source.path(), arrival.path()))
+                .findFirst();
+    }
+
+    private Optional<Move> to(PathRow arrival) {
+        return table.sourcesOf(arrival)
+                .filter(source -> isMove(source, arrival))
+                .map(source -> new Move(source.path(), arrival.path()))
+                .findFirst();
+    }
+
+    /** A new folder often gets the inode of a deleted one, so one of its files has to have come along. */
+    private boolean isMove(PathRow source, PathRow arrival) {
+        if (!Moves.isSameFile(source, arrival)) return false;
+        Move move = new Move(source.path(), arrival.path());
+        return !arrival.disk().isFolder()
+                || table.below(source.path())
+                        .anyMatch(inner -> inner.base().entry() instanceof PathEntry.File
+                                && Moves.isSameFile(inner, table.get(move.apply(inner.path()))));
+    }
+
+    /** Where the disk has what the bases know by this path. */
+    String locate(String path) {
+        return path.isEmpty() ? path : from(table.get(path)).map(Move::to).orElseGet(() -> placeInFolder(path));
+    }
+
+    /** Where the disk has this name, in the folder that the bases know as its parent. */
+    String placeInFolder(String path) {
+        return TreePaths.child(locate(TreePaths.parent(path)), TreePaths.name(path));
+    }
+
+    /** Looks for the new names of those rows that seem deleted, since their events may be late. Returns whether there were such rows. */
+    boolean lookForTargets(List<PathRow> rows) {
+        Set<String> parents = rows.stream()
+                .filter(row -> row.isVacated()
+                        && table.isReachable(row.path())
+                        && from(row).isEmpty())
+                .map(row -> TreePaths.parent(row.path()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        new Scanner(table, folder).lookForMoved(parents);
+        return !parents.isEmpty();
+    }
+
+    /** Adds the moves that can be published now. Those of displaced folders go alone, since they change what the other paths mean. */
+    void draft(List<PathRow> rows, Draft draft) {
+        draftDisplaced(draft);
+        if (!draft.isEmpty()) return;
+        for (PathRow row : rows) {
+            if (!draft.touches(row.path())) at(row).ifPresent(draft::move);
+        }
+    }
+
+    private void draftDisplaced(Draft draft) {
+        for (PathRow row : table.list(PathTable.Index.DISPLACED).toList()) {
+            if (draft.touches(row.path())) continue;
+            Optional<Move> away = from(row);
+            if (away.filter(move -> !isBelowMoved(move.to()))
+                    .filter(draft::move)
+                    .isPresent()) continue;
+            boolean isNeeded = away.filter(move -> isBelowMoved(move.to())
+                                    || table.get(move.to()).isDisplaced())
+                            .isPresent()
+                    || to(row).filter(move -> Draft.hasSource(table, move)).isPresent();
+            if (isNeeded) draft.move(new Move(row.path(), Moves.spareNameOf(table, row.path(), draft::touches)));
+        }
+    }
+
+    /** Whether the tag has another folder above this path than the disk, until a further move is published. */
+    private boolean isBelowMoved(String path) {
+        return table.above(path).stream()
+                .anyMatch(above -> above.isDisplaced() && at(above).isPresent());
+    }
+
+    /**
+     * Prepares the rows for a planning by their names. A displaced folder becomes the folder of its name, and no ignored file is
+     * published for having moved.
+     *
+     * @param isHeldUp whether the moves are published later, so that their folders stay displaced
+     */
+    void leaveUnpublished(List<PathRow> rows, boolean isHeldUp) {
+        List<PathRow> displaced = table.list(PathTable.Index.DISPLACED).toList();
+        Moves moves = new Moves(table, folder);
+        Stream.concat(displaced.stream(), rows.stream())
+                .filter(row -> row.base().revision().isFolder() || row.disk().isFolder())
+                .flatMap(row -> Stream.concat(from(row).stream(), to(row).stream()))
+                .distinct()
+                .toList()
+                .forEach(moves::guardTargets);
+        Draft later = new Draft(table);
+        if (isHeldUp) draftDisplaced(later);
+        if (!later.isEmpty()) return;
+        for (PathRow row : displaced)
+            table.put(table.get(row.path()).with(Base.of(row.base().revision())).agreed());
+    }
+
+    /** Whether a row belongs to a move that a writer publishes once the tag takes changes again. */
+    boolean isPending(PathRow row) {
+        return row.isDisplaced()
+                || table.isBelowDisplaced(row.path())
+                || at(row).filter(move -> table.get(move.to()).isDisplaced() || Draft.canMove(table, move))
+                        .isPresent();
+    }
+}
