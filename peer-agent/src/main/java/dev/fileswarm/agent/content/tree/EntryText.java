@@ -18,13 +18,17 @@ public final class EntryText {
     }
 
     public static String ofChange(@Nullable PathEntry entry) {
-        return of(
-                switch (entry) {
-                    case null -> null;
-                    case PathEntry.Folder _ -> new TreeEntry.Folder("");
-                    case PathEntry.Link link -> new TreeEntry.Link("", link.target());
-                    case PathEntry.File file -> new TreeEntry.File("", file.isExecutable(), file.content(), 0, 0);
-                });
+        return of(entryAt("", entry));
+    }
+
+    /** The entry of a change as that of a tree. A file gets no place in a body. */
+    public static @Nullable TreeEntry entryAt(String path, @Nullable PathEntry entry) {
+        return switch (entry) {
+            case null -> null;
+            case PathEntry.Folder _ -> new TreeEntry.Folder(path);
+            case PathEntry.Link link -> new TreeEntry.Link(path, link.target());
+            case PathEntry.File file -> new TreeEntry.File(path, file.isExecutable(), file.content(), 0, 0);
+        };
     }
 
     /** A file gets no place in a body. */

@@ -67,7 +67,7 @@ public record Modes(Table files, Table folders) {
         return new Modes(new Table(ALL, files.others()), new Table(ALL, folders.others()));
     }
 
-    /** Collects the modes that {@code stat} has returned, each path once. Not thread-safe. */
+    /** Collects the modes that {@code stat} has returned. A path may be added again with another mode. Not thread-safe. */
     public static final class Builder {
         private final Map<Integer, Group> files = new TreeMap<>();
         private final Map<Integer, Group> folders = new TreeMap<>();
@@ -92,12 +92,21 @@ public record Modes(Table files, Table folders) {
         /** A plain file counts as executable for its readers, so that 644 and 755 are one mode. Its tree says which it is. */
         public void addFile(String path, int mode) {
             int limit = (mode & Permissions.OWNER_EXECUTE) != 0 ? mode : mode | ((mode & 0044) >> 2);
-            files.computeIfAbsent((limit & ALL) | 0500, _ -> new Group()).add(path);
+            add(files, path, (limit & ALL) | 0500);
         }
 
         /** The owner keeps full access to a folder, which an update needs. */
         public void addFolder(String path, int mode) {
-            folders.computeIfAbsent((mode & ALL) | 0700, _ -> new Group()).add(path);
+            add(folders, path, (mode & ALL) | 0700);
+        }
+
+        /** A group that names its paths must not name one that has another mode by now. */
+        private static void add(Map<Integer, Group> groups, String path, int mode) {
+            groups.entrySet().removeIf(other -> {
+                Set<String> named = other.getValue().paths;
+                return other.getKey() != mode && named.size() <= MAX_NAMED && named.remove(path) && named.isEmpty();
+            });
+            groups.computeIfAbsent(mode, _ -> new Group()).add(path);
         }
 
         /** With {@code isTypical}, the commonest mode also stands for the paths that were not added. */

@@ -34,7 +34,8 @@ public final class Checkout implements Closeable {
     Checkout(WorkingCopy copy) throws IOException {
         this.copy = copy;
         synchronized (copy) {
-            this.history = copy.history();
+            copy.refresh();
+            this.history = copy.state().history();
             this.ownFiles = BaseChange.readOwn(copy.baseFiles());
 
             this.base = copy.openBase();

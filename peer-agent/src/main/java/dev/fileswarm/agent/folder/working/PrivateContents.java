@@ -184,6 +184,7 @@ public final class PrivateContents {
         if (needsHalf
                 && !history.lacksPaths()
                 && 2 * sharedBytes < history.parts().getFirst().version().size()) return false;
+        copy.refresh();
         try (BaseFiles base = copy.openBase()) {
             return findIn(copy.state().artifact(), base.index(), base.selection());
         } catch (IOException e) {

@@ -75,7 +75,7 @@ public record PrivateFolders(
     /** The public artifacts that have a real path. */
     List<ArtifactId> publicArtifactsWith(Path path) throws IOException {
         return copiesAbove(path).stream()
-                .filter(copy -> !copy.history().hasPrivateFiles() && overlaps(holderOf(copy), path, _ -> false))
+                .filter(copy -> !copy.history().hasPrivateFiles() && overlaps(holderOf(copy, path), path, _ -> false))
                 .map(copy -> copy.state().artifact())
                 .distinct()
                 .toList();
@@ -110,7 +110,9 @@ public record PrivateFolders(
         copies.current().stream().filter(copy -> copy.path().startsWith(path)).forEach(candidates::add);
         List<Holder> holders = new ArrayList<>();
         for (WorkingCopy copy : candidates) {
-            if (copy.state().sequence() > since && isPrivate(copy)) holders.add(holderOf(copy));
+            if (!isPrivate(copy)) continue;
+            if (since > 0) copy.refresh(); // a synced folder may have changed since then
+            if (copy.state().sequence() > since) holders.add(holderOf(copy, path));
         }
         if (since == 0) holders.addAll(served.get());
         return holders.stream()
@@ -120,7 +122,9 @@ public record PrivateFolders(
                 .toList();
     }
 
-    private static Holder holderOf(WorkingCopy copy) {
+    /** Only a path inside the copy is looked up in its index. */
+    private static Holder holderOf(WorkingCopy copy, Path path) {
+        if (!copy.path().startsWith(path)) copy.refresh();
         return new Holder(
                 copy.state().artifact(),
                 copy.history().parts().getLast().version().number(),

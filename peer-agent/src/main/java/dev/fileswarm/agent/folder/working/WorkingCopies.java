@@ -13,7 +13,6 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.protocol.name.ArtifactId;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -177,15 +177,60 @@ public final class WorkingCopies {
 
     /** Opens the intact records of an artifact as they are. */
     public List<Checkout> openAll(ArtifactId artifact) {
+        return openAll(copy -> copy.belongsTo(artifact));
+    }
+
+    /** The same for the synced folders, whose bases may have to be written first, or for the others. */
+    public List<Checkout> openAll(ArtifactId artifact, boolean areSynced) {
+        return openAll(copy -> copy.belongsTo(artifact) && copy.syncedBase().isPresent() == areSynced);
+    }
+
+    private List<Checkout> openAll(Predicate<WorkingCopy> isWanted) {
         List<Checkout> opened = new ArrayList<>();
         for (WorkingCopy copy : current()) {
             try {
-                if (copy.belongsTo(artifact)) opened.add(new Checkout(copy));
+                if (isWanted.test(copy)) opened.add(new Checkout(copy));
             } catch (IOException e) {
                 log.warn("the base of {} is damaged: {}", copy.path(), e.toString());
             }
         }
         return opened;
+    }
+
+    /** Lets a sync answer for its folder, if that has a record. Looks at no folder. */
+    public void follow(Path path, ArtifactId artifact, SyncedBase base) {
+        recordedAt(path, artifact).ifPresent(copy -> copy.follow(base, this::nextSequence));
+    }
+
+    /** The same, but it creates a missing record once the sync has a version, and notes if the folder was recreated. Returns whether there is a record. */
+    public boolean register(Path path, ArtifactId artifact, SyncedBase base) throws IOException, InterruptedException {
+        if (recordedAt(path, artifact).isEmpty()) {
+            try (Scratch scratch = Scratch.in(folder)) {
+                FolderEvent event = base.write(scratch.files()).orElse(null);
+                if (event != null) add(path, artifact, FolderHistory.NONE, event, WorkingCopy.synced(scratch.files()));
+            }
+        }
+        WorkingCopy copy = recordedAt(path, artifact).orElse(null);
+        if (copy == null) return false;
+        Place place = Place.of(path);
+        if (!place.equals(copy.state().place())) copy.moveTo(place, copy.state().sequence());
+        copy.follow(base, this::nextSequence);
+        return true;
+    }
+
+    /** Makes a folder whose sync has ended an ordinary working copy. */
+    public void stopFollowing(SyncedBase base) {
+        copies.stream()
+                .filter(copy -> copy.syncedBase().equals(Optional.of(base)))
+                .forEach(WorkingCopy::stopFollowing);
+    }
+
+    /** The bases of an artifact's synced folders. */
+    public List<SyncedBase> syncedBasesOf(ArtifactId artifact) {
+        return current().stream()
+                .filter(copy -> copy.belongsTo(artifact))
+                .flatMap(copy -> copy.syncedBase().stream())
+                .toList();
     }
 
     /** The records of an artifact, also of missing folders. Looks at no folder. */
@@ -327,6 +372,7 @@ public final class WorkingCopies {
         boolean isCurrent = current().contains(copy);
         if (isCurrent && copy.state().place().equals(to)) return;
         if (isCurrent) {
+            copy.refresh(); // after a restart, its sync would not find the record
             formerPaths.putIfAbsent(copy, copy.path());
             allowances.move(copy.path(), Path.of(to.path()), copy.state().artifact());
         }
@@ -352,17 +398,5 @@ public final class WorkingCopies {
 
     private long nextSequence() {
         return lastSequence.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis()));
-    }
-
-    /** Temporary metadata. After a crash, it is a leftover. */
-    private record Scratch(TreeMetadata files) implements Closeable {
-        static Scratch in(Path parent) throws IOException {
-            return new Scratch(new TreeMetadata(Files.createTempDirectory(Files.createDirectories(parent), "")));
-        }
-
-        @Override
-        public void close() throws IOException {
-            Folders.deleteRecursively(files.folder());
-        }
     }
 }

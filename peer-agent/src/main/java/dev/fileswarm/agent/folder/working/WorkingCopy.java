@@ -26,6 +26,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A change first writes a new subfolder, and then replaces the record durably, so a crash leaves the old state or the new one. An update
  * is recorded before it touches the user's files. If it is cut short, {@link #recover} adds the files that it has placed to the base.
+ *
+ * <p>While the folder is synced, its {@link SyncedBase} owns the version and the base. The record then gets the base only when a caller needs
+ * all of it, through {@link #refresh}.
  *
  * <pre>
  * record.json   the {@link State}, whose replacement commits a change
@@ -105,11 +109,18 @@ final class WorkingCopy {
         boolean write(BaseFiles base, BaseFiles part, TreeMetadata into) throws IOException, InterruptedException;
     }
 
+    private record Synced(SyncedBase base, LongSupplier sequences) {}
+
     private final Path folder;
     private volatile State state;
+    private volatile @Nullable Synced synced;
 
     @GuardedBy("this")
     private boolean isUpdating;
+
+    /** The {@link SyncedBase#revision} that the record has. */
+    @GuardedBy("this")
+    private long syncedRevision;
 
     private WorkingCopy(Path folder, State state) {
         this.folder = folder;
@@ -144,8 +155,44 @@ final class WorkingCopy {
         return state;
     }
 
+    /** In a synced folder, it may be ahead of the recorded base. */
     FolderHistory history() {
-        return state.history();
+        FolderHistory stored = state.history();
+        return syncedBase().flatMap(SyncedBase::last).map(stored::after).orElse(stored);
+    }
+
+    Optional<SyncedBase> syncedBase() {
+        return Optional.ofNullable(synced).map(Synced::base);
+    }
+
+    synchronized void follow(SyncedBase base, LongSupplier sequences) {
+        if (syncedBase().equals(Optional.of(base))) return;
+        synced = new Synced(base, sequences);
+        syncedRevision = -1;
+    }
+
+    /** Leaves the record with the last state of its sync. */
+    synchronized void stopFollowing() {
+        refresh();
+        synced = null;
+    }
+
+    /** Records the base of a synced folder, if that has changed. Looks only at the home. After a failure, the former record stays. */
+    synchronized void refresh() {
+        Synced source = synced;
+        if (source == null || isUpdating) return;
+        long revision = source.base.revision();
+        if (revision == syncedRevision) return;
+        try (Scratch scratch = Scratch.in(Objects.requireNonNull(folder.getParent()))) {
+            FolderEvent event = source.base.write(scratch.files()).orElse(null);
+            if (event != null)
+                apply(state.at(state.place(), source.sequences.getAsLong()), event, synced(scratch.files()));
+            syncedRevision = revision;
+        } catch (IOException e) {
+            log.warn("the record of {} is not up to date: {}", path(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     Path path() {
@@ -177,7 +224,7 @@ final class WorkingCopy {
 
     /** Opens the base as it is recorded. */
     synchronized BaseFiles openBase() throws IOException {
-        return openBase(history().parts(), state.base());
+        return openBase(state.history().parts(), state.base());
     }
 
     private BaseFiles openBase(List<Part> parts, String name) throws IOException {
@@ -188,14 +235,17 @@ final class WorkingCopy {
     /** Records a push or a download. Its index and identities must be on disk durably. */
     synchronized void apply(FolderEvent event, TreeMetadata files, long sequence)
             throws IOException, InterruptedException {
-        State current = state.at(Place.of(path()), sequence);
-        FolderHistory next = history().after(event);
+        apply(state.at(Place.of(path()), sequence), event, files);
+    }
+
+    private void apply(State current, FolderEvent event, TreeMetadata files) throws IOException, InterruptedException {
+        FolderHistory next = state.history().after(event);
         State based = withBase(current, next, files);
         BaseChange change = changeTo(based, event);
         change.writeOwn(metadata(based.base()));
         List<PastUpdate> updates = new ArrayList<>(state.updates());
         if (!change.sample().isEmpty())
-            updates.addFirst(new PastUpdate(history().parts(), state.base(), change.sample()));
+            updates.addFirst(new PastUpdate(state.history().parts(), state.base(), change.sample()));
         commit(based.remembering(
                 event instanceof FolderEvent.Pushed ? LeftOut.read(files).after(state.leftOut()) : state.leftOut(),
                 updates.stream().limit(PastUpdate.MAX_KEPT).toList()));
@@ -215,7 +265,7 @@ final class WorkingCopy {
             BitSet own = BaseChange.readOwn(baseFiles());
             if (isPush
                     && own.cardinality()
-                            == history().parts().getLast().version().files()) return BaseChange.ofAll(event);
+                            == state.history().parts().getLast().version().files()) return BaseChange.ofAll(event);
             try (BaseFiles before = openBase();
                     BaseFiles after = openBase(next.history().parts(), next.base())) {
                 return BaseChange.between(before, own, after, isPush);
@@ -228,8 +278,8 @@ final class WorkingCopy {
 
     /** Records a download that found the base as it is, but may have another number or tag. */
     synchronized void relabel(FolderEvent event) throws IOException {
-        State next =
-                state.at(Place.of(path()), state.sequence()).with(history().after(event), state.base(), state.begun());
+        State next = state.at(Place.of(path()), state.sequence())
+                .with(state.history().after(event), state.base(), state.begun());
         if (!next.equals(state)) commit(next);
     }
 
@@ -261,7 +311,7 @@ final class WorkingCopy {
         Placement.linkOrCopy(index, files.index());
         files.writeRootPath(part.path());
         Files.createFile(files.identities());
-        commit(state.with(history(), state.base(), new Begun(part, seal(files))));
+        commit(state.with(state.history(), state.base(), new Begun(part, seal(files))));
         isUpdating = true;
     }
 
@@ -271,6 +321,7 @@ final class WorkingCopy {
 
     /** Whether a path has the type of this copy, and a folder one of its entries. */
     boolean resembles(Path other) {
+        refresh();
         try (BaseFiles base = openBase()) {
             TreeIndex index = base.index();
             return index.isSingleFile()
@@ -285,6 +336,7 @@ final class WorkingCopy {
     /** Corrects the base after an interrupted update or a restore from a backup, so that neither passes for the user's edits. */
     synchronized void recover() throws IOException, InterruptedException {
         if (isUpdating) return;
+        refresh();
         if (state.begun() != null) addPlacedFiles(state.begun());
         else if (!state.updates().isEmpty()) dropLostUpdates();
     }
@@ -303,16 +355,16 @@ final class WorkingCopy {
                     : openBase(oldest.parts(), oldest.base())) {
                 BaseMerge.afterInterruption(former, current, path(), merged);
             }
-            List<Part> parts = Stream.concat(oldest.parts().stream(), history().parts().stream())
+            List<Part> parts = Stream.concat(oldest.parts().stream(), state.history().parts().stream())
                     .toList();
-            commit(state.with(history().withParts(parts), seal(synced(merged)), null)
+            commit(state.with(state.history().withParts(parts), seal(synced(merged)), null)
                     .remembering(state.leftOut(), List.copyOf(updates.subList(lost, updates.size()))));
         }
     }
 
     private void addPlacedFiles(Begun begun) throws IOException, InterruptedException {
-        FolderHistory mixed = history()
-                .withParts(Stream.concat(history().parts().stream(), Stream.of(begun.part()))
+        FolderHistory mixed = state.history()
+                .withParts(Stream.concat(state.history().parts().stream(), Stream.of(begun.part()))
                         .toList());
         commit(merge(
                 state,

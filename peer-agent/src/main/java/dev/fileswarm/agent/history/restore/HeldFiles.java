@@ -8,9 +8,11 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.folder.served.SharedTrees;
+import dev.fileswarm.agent.folder.working.SyncedBase;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Loan;
 import dev.fileswarm.agent.history.store.Timeline;
 import dev.fileswarm.agent.history.store.VersionStep;
@@ -27,8 +29,10 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,7 +45,7 @@ final class HeldFiles implements LocalBytes, Closeable {
     /** No cache holds a larger file. */
     private static final long MAX_VERIFIED_BYTES = 256 << 20;
 
-    /** For more files, one pass over the last version's index costs less than looking at the disk. */
+    /** For more files, one pass over the last version's index costs less than looking at the disk, or asking a sync's table. */
     private static final int MAX_DISK_FIRST_LOOKUPS = 100;
 
     private final ArtifactId artifact;
@@ -51,10 +55,16 @@ final class HeldFiles implements LocalBytes, Closeable {
     private final Set<FileIdentity> verified;
     private final @Nullable TeamFiles team;
     private final List<Loan> loans;
-    private @Nullable Predicate<ContentId> ofTeam;
-    private @Nullable List<CheckoutFiles> checkouts;
+    private final List<SyncedBase> synced;
+
+    /** By whether they are synced. */
+    private final Map<Boolean, List<CheckoutFiles>> checkouts = new HashMap<>();
+
+    private @Nullable Predicate<ContentId> lent;
+    private @Nullable Predicate<ContentId> current;
     private @Nullable Predicate<String> evicted;
     private int lookups;
+    private int searches;
 
     /**
      * Uses only the copies of the scopes that history knows, so that its records tell whose bytes these can be.
@@ -80,6 +90,7 @@ final class HeldFiles implements LocalBytes, Closeable {
                         && timeline.records().steps().stream()
                                 .anyMatch(step -> step.version().scope().equals(copy.scope())));
         this.workingCopies = trees.workingCopies();
+        this.synced = workingCopies.syncedBasesOf(artifact);
     }
 
     ArtifactId artifact() {
@@ -100,8 +111,10 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** Reads no kept file, so damage shows only when it is used. */
     boolean has(TreeEntry.File file) {
-        if (++lookups > MAX_DISK_FIRST_LOOKUPS) return teamHas(file.content()) || hasHere(file);
-        return hasHere(file) || teamHas(file.content());
+        if (++lookups > MAX_DISK_FIRST_LOOKUPS)
+            return isLent(file.content()) || isCurrent(file.content()) || hasHere(file);
+        // A folder that has the whole last version has been searched already.
+        return hasHere(file) || isLent(file.content()) || (!isLastVersionHere() && isCurrent(file.content()));
     }
 
     boolean hasHere(TreeEntry.File file) {
@@ -112,29 +125,33 @@ final class HeldFiles implements LocalBytes, Closeable {
         return Optional.ofNullable(team);
     }
 
-    /** The members have what they have lent, and a whole member, such as this machine, also has the files of the last version. */
-    private boolean teamHas(ContentId content) {
-        if (team == null) return false;
-        if (ofTeam == null) {
-            Stream<ContentId> kept = loans.stream()
+    private boolean isLent(ContentId content) {
+        if (lent == null)
+            lent = setOf(loans.stream()
                     .flatMap(loan -> loan.records().files().stream())
-                    .map(file -> file.file().content());
-            Stream<ContentId> current = team.hasWholeMember() || isLastVersionInFolderOf(team)
-                    ? StreamSupport.stream(timeline.lastFiles().spliterator(), false)
-                            .map(TreeEntry.File::content)
-                    : Stream.empty();
-            long[] keys = Stream.concat(kept, current)
-                    .mapToLong(HeldFiles::keyOf)
-                    .sorted()
-                    .toArray();
-            ofTeam = other -> Arrays.binarySearch(keys, keyOf(other)) >= 0;
-        }
-        return ofTeam.test(content);
+                    .map(KeptFile::file));
+        return lent.test(content);
     }
 
-    private boolean isLastVersionInFolderOf(TeamFiles sync) {
+    /** A whole member, such as this machine, has the files of the last version. */
+    private boolean isCurrent(ContentId content) {
+        if (current == null)
+            current = team != null && (team.hasWholeMember() || isLastVersionHere())
+                    ? setOf(StreamSupport.stream(timeline.lastFiles().spliterator(), false))
+                    : _ -> false;
+        return current.test(content);
+    }
+
+    private boolean isLastVersionHere() {
         List<VersionStep> steps = records().steps();
-        return !steps.isEmpty() && sync.isInFolder(steps.getLast().version().tree());
+        return team != null
+                && !steps.isEmpty()
+                && team.isInFolder(steps.getLast().version().tree());
+    }
+
+    private static Predicate<ContentId> setOf(Stream<TreeEntry.File> files) {
+        long[] keys = files.mapToLong(file -> keyOf(file.content())).sorted().toArray();
+        return content -> Arrays.binarySearch(keys, keyOf(content)) >= 0;
     }
 
     private static long keyOf(ContentId content) {
@@ -154,7 +171,7 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** Whether the working copy at a folder has a file under this path, by its record and without reading it. */
     boolean isInPlace(Path folder, TreeEntry.File file) {
-        return checkouts().stream().anyMatch(checkout -> checkout.hasInPlace(folder, file));
+        return Stream.of(false, true).flatMap(this::checkouts).anyMatch(checkout -> checkout.hasInPlace(folder, file));
     }
 
     /** Whether history has had no room for a file. */
@@ -219,29 +236,40 @@ final class HeldFiles implements LocalBytes, Closeable {
         LocalBytes borrowed = _ -> team == null
                 ? Stream.empty()
                 : file.sizeBytes() == 0 ? Stream.of((_, _) -> {}) : team.find(file.content()).stream();
-        return kept.or(borrowed).or(this::findOutside).find(file);
-    }
-
-    private Stream<FileBytes> findOutside(TreeEntry.File file) {
-        return published
-                .or(_ -> checkouts().stream().flatMap(checkout -> checkout.find(file)))
+        // A sync may move an overwritten file from its cache to history between two of these looks.
+        return kept.or(borrowed)
+                .or(this::findOutside)
+                .or(synced.isEmpty() ? LocalBytes.NONE : kept)
                 .find(file);
     }
 
-    private List<CheckoutFiles> checkouts() {
-        if (checkouts == null)
-            checkouts = workingCopies.openAll(artifact).stream()
-                    .map(CheckoutFiles::new)
-                    .toList();
-        return checkouts;
+    private Stream<FileBytes> findOutside(TreeEntry.File file) {
+        boolean isOneOfMany = ++searches > MAX_DISK_FIRST_LOOKUPS;
+        return published
+                .or(_ -> checkouts(/* areSynced= */ false).flatMap(checkout -> checkout.find(file)))
+                .or(_ -> isOneOfMany
+                        ? checkouts(/* areSynced= */ true).flatMap(checkout -> checkout.find(file))
+                        : Stream.empty())
+                .or(_ -> synced.stream().flatMap(base -> base.find(file.content())))
+                .find(file);
+    }
+
+    private Stream<CheckoutFiles> checkouts(boolean areSynced) {
+        return checkouts
+                .computeIfAbsent(
+                        areSynced,
+                        _ -> workingCopies.openAll(artifact, areSynced).stream()
+                                .map(CheckoutFiles::new)
+                                .toList())
+                .stream();
     }
 
     @Override
     public void close() throws IOException {
         try (timeline;
                 team) {
-            if (checkouts != null) {
-                for (CheckoutFiles checkout : checkouts) checkout.close();
+            for (List<CheckoutFiles> opened : checkouts.values()) {
+                for (CheckoutFiles checkout : opened) checkout.close();
             }
         }
     }

@@ -4,8 +4,11 @@ import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
+import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
@@ -16,8 +19,9 @@ import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,11 @@ final class HistoryFolder {
     private static final int MIN_UNDO_LIMIT = 200;
 
     private static final int MAX_UNDO_LIMIT = 20_000;
+
+    /** An overlay may have a quarter as many paths as its tree has files, within these bounds. Each reader merges it in memory. */
+    private static final int MIN_OVERLAY_LIMIT = 1_000;
+
+    private static final int MAX_OVERLAY_LIMIT = 50_000;
 
     private static final String LOG = "log";
 
@@ -100,29 +109,86 @@ final class HistoryFolder {
         Disk.current().delete(next); // renaming onto another name of the same file leaves both
     }
 
+    /** Opens the entries of the last version. */
+    VersionEntries openLast() throws IOException {
+        HistoryLog records = records();
+        Overlay overlay = records.overlay();
+        return VersionEntries.open(
+                fileOf(records.indexOf(records.steps().size() - 1).toString()),
+                overlay == null ? Map.of() : overlay.merged());
+    }
+
+    /** Whether the last version has its index, and that is valid. */
+    boolean isLastIntact() {
+        try (VersionEntries _ = openLast()) {
+            return true;
+        } catch (IOException damaged) {
+            return false;
+        }
+    }
+
+    /** Whether a step from this tree can be {@linkplain #advance appended}. Reads no index. */
+    boolean canAdvanceFrom(TreeId parent) throws IOException {
+        HistoryLog records = records();
+        return records.endsWith(parent)
+                && Files.exists(
+                        fileOf(records.indexOf(records.steps().size() - 1).toString()));
+    }
+
     /** Makes a version the last one, and deletes the index that this makes needless. */
     VersionStep record(ArtifactVersion version, VersionStep.Holding holding, Path index, long clockMillis)
             throws IOException {
+        HistoryLog former = records();
+        if (former.overlay() != null && !former.endsWith(version.tree())) {
+            try {
+                storeIndex(former.steps().getLast().version(), Map.of());
+            } catch (InvalidIndexException | NoSuchFileException damaged) {
+                log.warn("the last index in {} is damaged: {}", path, damaged.toString());
+            }
+        }
         link(index, version.tree().toString());
-        return append(List.of(stepTo(version, holding, index, clockMillis))).getFirst();
+        VersionStep step = stepTo(version, holding, index, clockMillis);
+        appendStep(step, Map.of(), null);
+        return step;
     }
 
-    /** The same for steps that lead to each other. The first keeps its way back only if that leads to the last recorded version. */
-    List<VersionStep> record(List<VersionStep> series, Path index) throws IOException {
-        link(index, series.getLast().version().tree().toString());
-        List<VersionStep> former = records().steps();
-        List<VersionStep> steps = new ArrayList<>(series);
-        if (former.isEmpty() || !steps.getFirst().leadsTo(former.getLast()))
-            steps.set(0, steps.getFirst().first());
-        return append(steps);
+    /**
+     * The same for a step that leads back to the last version. It writes an index only when the overlay has grown too large.
+     *
+     * @param redo the {@link EntryText} that the step's version has at each path that differs
+     */
+    void advance(VersionStep step, Map<String, String> redo, Modes modes) throws IOException {
+        Overlay former = records().overlay();
+        Overlay overlay = former == null
+                ? new Overlay(Objects.requireNonNull(step.previous()), List.of(redo))
+                : former.plus(redo);
+        boolean fits =
+                overlay.countPaths() <= Math.clamp(step.version().files() / 4, MIN_OVERLAY_LIMIT, MAX_OVERLAY_LIMIT);
+        if (!fits) storeIndex(step.version(), redo);
+        appendStep(step, Map.of(step.version().number(), modes), fits ? overlay : null);
     }
 
-    private List<VersionStep> append(List<VersionStep> steps) throws IOException {
-        append(new HistoryLog(steps.getFirst().version().artifact(), steps, List.of(), Map.of()));
-        TreeId previous = steps.getFirst().previous();
-        if (previous != null && anchorsOf(records()).noneMatch(previous::equals))
-            Files.deleteIfExists(fileOf(previous.toString()));
-        return steps;
+    /** Stores the index of a version that differs from the last one by these entries. */
+    private void storeIndex(ArtifactVersion version, Map<String, String> changed) throws IOException {
+        Path draft = path.resolve("draft");
+        try (VersionEntries entries = openLast().with(changed)) {
+            entries.write(version, "", draft);
+            SteadyFile.sync(draft);
+            link(draft, version.tree().toString());
+        } finally {
+            Disk.current().delete(draft);
+        }
+    }
+
+    void appendStep(VersionStep step, Map<Long, Modes> modes, @Nullable Overlay overlay) throws IOException {
+        Overlay former = records().overlay();
+        append(new HistoryLog(
+                step.version().artifact(), List.of(step), KeptFileList.EMPTY, KeptFileList.EMPTY, modes, overlay));
+        if (overlay != null) return;
+        for (TreeId tree : Arrays.asList(step.previous(), former == null ? null : former.base())) {
+            if (tree != null && anchorsOf(records()).noneMatch(tree::equals))
+                Files.deleteIfExists(fileOf(tree.toString()));
+        }
     }
 
     private VersionStep stepTo(ArtifactVersion version, VersionStep.Holding holding, Path index, long clockMillis)
@@ -167,7 +233,7 @@ final class HistoryFolder {
             Files.createFile(logFile(), FileAccess.current().privateFile(path));
             DurableFiles.syncFolder(Objects.requireNonNull(path.getParent()));
         }
-        if (added.namesFiles()) DurableFiles.syncFolder(path);
+        if (added.namesFilesAfter(former)) DurableFiles.syncFolder(path);
         added.appendTo(logFile(), former);
         loaded = former.plus(added);
     }
@@ -208,6 +274,6 @@ final class HistoryFolder {
     private static Stream<TreeId> anchorsOf(HistoryLog records) {
         return IntStream.range(0, records.steps().size())
                 .filter(records::isAnchor)
-                .mapToObj(position -> records.steps().get(position).version().tree());
+                .mapToObj(records::indexOf);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +41,15 @@ import org.slf4j.LoggerFactory;
  * @param artifact null if there is no record
  * @param evicted the files that history has had no room for, or has given up for room
  * @param modes by version; a version may have none
+ * @param overlay null if the index of the last version is stored
  */
 public record HistoryLog(
         @Nullable ArtifactId artifact,
         List<VersionStep> steps,
         KeptFileList files,
         KeptFileList evicted,
-        Map<Long, Modes> modes) {
+        Map<Long, Modes> modes,
+        @Nullable Overlay overlay) {
     static final HistoryLog EMPTY = new HistoryLog(null, List.of(), List.of(), Map.of());
 
     private static final Logger log = LoggerFactory.getLogger(HistoryLog.class);
@@ -56,6 +59,7 @@ public record HistoryLog(
     record Line(
             String artifact,
             @Nullable VersionStep step,
+            @Nullable Redo redo,
             @Nullable KeptFile file,
             @Nullable KeptFile evicted,
             @Nullable ModesLine modes) {
@@ -64,6 +68,14 @@ public record HistoryLog(
             return step == null ? ArtifactId.parse(artifact) : step.version().artifact();
         }
     }
+
+    /**
+     * A part of the {@link Overlay}, beside the step to which it leads.
+     *
+     * @param base null if it continues that of the step before
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Redo(@Nullable TreeId base, Map<String, String> entries) {}
 
     /**
      * The modes of a version, which replace those of an earlier line.
@@ -81,7 +93,7 @@ public record HistoryLog(
     }
 
     HistoryLog(@Nullable ArtifactId artifact, List<VersionStep> steps, List<KeptFile> files, Map<Long, Modes> modes) {
-        this(artifact, steps, KeptFileList.of(files), KeptFileList.EMPTY, modes);
+        this(artifact, steps, KeptFileList.of(files), KeptFileList.EMPTY, modes, null);
     }
 
     /** Tolerates a missing file, and bytes that are not UTF-8. */
@@ -109,17 +121,37 @@ public record HistoryLog(
         KeptFileList.Builder files = new KeptFileList.Builder();
         KeptFileList.Builder evicted = new KeptFileList.Builder();
         Map<Long, Modes> modes = new HashMap<>();
+        TreeId base = null;
+        List<Map<String, String>> changes = new ArrayList<>();
         Line last = null;
         for (Iterator<Line> rest = lines.iterator(); rest.hasNext(); ) {
             last = rest.next();
-            if (last.step() != null) steps.add(last.step());
+            if (last.step() != null) {
+                Redo redo = last.redo();
+                // After a damaged line, the overlay would lack a change, so the last version counts as damaged.
+                if (redo == null
+                        || redo.base() != null
+                        || steps.isEmpty()
+                        || !last.step().leadsTo(steps.getLast())) {
+                    base = redo == null ? null : redo.base();
+                    changes.clear();
+                }
+                if (redo != null) changes.add(redo.entries());
+                steps.add(last.step());
+            }
             if (last.file() != null) files.add(last.file());
             if (last.evicted() != null) evicted.add(last.evicted());
             if (last.modes() != null) last.modes().addTo(modes);
         }
         return last == null
                 ? EMPTY
-                : new HistoryLog(last.subject(), List.copyOf(steps), files.build(), evicted.build(), Map.copyOf(modes));
+                : new HistoryLog(
+                        last.subject(),
+                        List.copyOf(steps),
+                        files.build(),
+                        evicted.build(),
+                        Map.copyOf(modes),
+                        base == null ? null : new Overlay(base, List.copyOf(changes)));
     }
 
     /** Appends these records, durably if they name files. They start on a new line, since a crash may have torn the last one. */
@@ -127,7 +159,7 @@ public record HistoryLog(
         try (SteadyFile out = SteadyFile.openOrCreate(file, FileAccess.current().privateFile(file))) {
             long end = Files.size(file);
             out.write(StandardCharsets.UTF_8.encode(linesAfter(former).collect(Collectors.joining("", "\n", ""))), end);
-            if (namesFiles()) out.force(/* metadataToo= */ false);
+            if (namesFilesAfter(former)) out.force(/* metadataToo= */ false);
         }
     }
 
@@ -136,8 +168,19 @@ public record HistoryLog(
         return evicted.plus(files);
     }
 
-    boolean namesFiles() {
-        return !steps.isEmpty() || !files.isEmpty();
+    boolean namesFilesAfter(HistoryLog former) {
+        return (!steps.isEmpty() && !continuesOverlayOf(former)) || !files.isEmpty();
+    }
+
+    private boolean continuesOverlayOf(HistoryLog former) {
+        return overlay != null && former.overlay != null && overlay.base().equals(former.overlay.base());
+    }
+
+    private @Nullable Redo redoAfter(HistoryLog former) {
+        if (overlay == null) return null;
+        return continuesOverlayOf(former)
+                ? new Redo(null, overlay.changes().getLast())
+                : new Redo(overlay.base(), overlay.merged());
     }
 
     /** The lines that follow those of another log. */
@@ -149,13 +192,20 @@ public record HistoryLog(
             ModesLine line = previous != null && previous.getValue().equals(next.getValue())
                     ? new ModesLine(next.getKey(), null, previous.getKey())
                     : new ModesLine(next.getKey(), next.getValue(), null);
-            lines.add(new Line(label, null, null, null, line));
+            lines.add(new Line(label, null, null, null, null, line));
             previous = next;
         }
         Stream<Line> ofFiles = Stream.concat(
-                files.stream().map(file -> new Line(label, null, file, null, null)),
-                evicted.stream().map(file -> new Line(label, null, null, file, null)));
-        Stream<Line> ofSteps = steps.stream().map(step -> new Line(label, step, null, null, null));
+                files.stream().map(file -> new Line(label, null, null, file, null, null)),
+                evicted.stream().map(file -> new Line(label, null, null, null, file, null)));
+        Stream<Line> ofSteps = IntStream.range(0, steps.size())
+                .mapToObj(position -> new Line(
+                        label,
+                        steps.get(position),
+                        position == steps.size() - 1 ? redoAfter(former) : null,
+                        null,
+                        null,
+                        null));
         return Stream.concat(Stream.concat(ofSteps, ofFiles), lines.stream())
                 .map(StoredJson::text)
                 .map(json -> checksum(json) + " " + json + "\n");
@@ -184,7 +234,8 @@ public record HistoryLog(
                 Stream.concat(steps.stream(), later.steps.stream()).toList(),
                 files.plus(later.files),
                 evicted.plus(later.evicted),
-                Map.copyOf(allModes));
+                Map.copyOf(allModes),
+                later.steps.isEmpty() ? overlay : later.overlay);
     }
 
     /** Keeps some files, and the steps at some positions. A step that goes is merged into the next, so that earlier versions stay within reach. */
@@ -210,10 +261,28 @@ public record HistoryLog(
                                         .map(step -> step.version().number()),
                                 keptFiles.stream().map(KeptFile::version))
                         .collect(Collectors.toSet()));
-        return new HistoryLog(artifact, List.copyOf(kept), keptFiles, keptEvicted, Map.copyOf(keptModes));
+        return new HistoryLog(
+                artifact,
+                List.copyOf(kept),
+                keptFiles,
+                keptEvicted,
+                Map.copyOf(keptModes),
+                kept.isEmpty() ? null : overlay);
     }
 
-    /** Whether the version at a position has its index stored, since no later step leads to it. */
+    /** The tree whose stored index gives the entries of an {@linkplain #isAnchor anchor}. */
+    TreeId indexOf(int anchor) {
+        return overlay != null && anchor == steps.size() - 1
+                ? overlay.base()
+                : steps.get(anchor).version().tree();
+    }
+
+    /** Whether this tree is that of the last step. */
+    public boolean endsWith(TreeId tree) {
+        return !steps.isEmpty() && steps.getLast().version().tree().equals(tree);
+    }
+
+    /** Whether the version at a position has its entries stored, since no later step leads to it. */
     boolean isAnchor(int position) {
         return position == steps.size() - 1 || steps.get(position + 1).previous() == null;
     }

@@ -11,6 +11,8 @@ import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.protocol.chain.Edit;
+import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -26,9 +28,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -177,7 +182,8 @@ public final class HistoryStore {
         ArtifactVersion signed = version.withoutCopyCount();
         if (!former.isEmpty()
                 && former.getLast().version().equals(signed)
-                && former.getLast().holding().compareTo(holding) <= 0) return;
+                && former.getLast().holding().compareTo(holding) <= 0
+                && folder.isLastIntact()) return;
         PrivateFiles.createFolder(root);
         VersionStep step = folder.record(signed, holding, index, clock.millis());
         budget.add(
@@ -197,32 +203,74 @@ public final class HistoryStore {
     public synchronized void record(List<Successor> series, Path index) throws IOException {
         ArtifactId artifact = series.getFirst().version.artifact();
         PrivateFiles.createFolder(root);
-        long nowMillis = clock.millis();
-        List<VersionStep> steps = folders.of(artifact)
-                .record(
-                        series.stream()
-                                .map(next -> new VersionStep(
-                                        next.version.withoutCopyCount(),
-                                        VersionStep.Holding.WHOLE,
-                                        nowMillis,
-                                        0,
-                                        next.previous,
-                                        next.undo))
-                                .toList(),
-                        index);
+        HistoryFolder folder = folders.of(artifact);
+        folder.link(index, series.getLast().version.tree().toString());
+        for (Successor next : series) {
+            VersionStep step = new VersionStep(
+                    next.version.withoutCopyCount(),
+                    VersionStep.Holding.WHOLE,
+                    clock.millis(),
+                    0,
+                    next.previous,
+                    next.undo);
+            folder.appendStep(folder.records().endsWith(next.previous) ? step : step.first(), Map.of(), null);
+        }
+        budget.forgetCountAndExcess();
+    }
+
+    /** Whether history lists all of this version, and its last version is intact. */
+    public synchronized boolean hasWhole(ArtifactVersion version) throws IOException {
+        HistoryFolder folder = folders.of(version.artifact());
+        return folder.records().has(version.number(), version.tree(), VersionStep.Holding.WHOLE)
+                && folder.isLastIntact();
+    }
+
+    /**
+     * Makes a version the last one at the cost of its edits, if its parent is the last one now. Returns whether it has. The record survives
+     * a kill, and becomes durable with the next kept file.
+     */
+    public synchronized boolean advance(ArtifactVersion version, TreeId parent, List<Edit> edits, Modes modes)
+            throws IOException {
+        HistoryFolder folder = folders.of(version.artifact());
+        HistoryLog former = folder.records();
+        if (!folder.canAdvanceFrom(parent)) return false;
+        VersionStep step = new VersionStep(
+                version.withoutCopyCount(),
+                VersionStep.Holding.WHOLE,
+                clock.millis(),
+                0,
+                parent,
+                textsOf(edits, Edit::former));
+        folder.advance(step, textsOf(edits, Edit::next), sharing(former, modes));
         budget.add(
-                new HistoryLog(artifact, steps, List.of(), Map.of()),
+                new HistoryLog(version.artifact(), List.of(step), List.of(), Map.of()),
                 KeptFile.HOME,
-                steps.stream().mapToLong(Retention::costOf).sum());
+                Retention.costOf(step));
+        return true;
+    }
+
+    private static Map<String, String> textsOf(List<Edit> edits, Function<Edit, @Nullable PathEntry> side) {
+        return Map.copyOf(
+                edits.stream().collect(Collectors.toMap(Edit::path, edit -> EntryText.ofChange(side.apply(edit)))));
+    }
+
+    /** Most versions have the modes of the one before, which are then in memory once. */
+    private static Modes sharing(HistoryLog former, Modes modes) {
+        Modes last = former.lastModes();
+        return last != null && last.equals(modes) ? last : modes;
     }
 
     /** Sets the modes of a recorded version. They become durable with the next record; a version that loses them is restored as private. */
     public synchronized void recordModes(ArtifactId artifact, long number, Modes modes) throws IOException {
         HistoryLog former = records(artifact);
         if (former.steps().isEmpty() || modes.equals(former.modes().get(number))) return;
-        Modes last = former.lastModes();
-        Map<Long, Modes> added = Map.of(number, last != null && last.equals(modes) ? last : modes);
+        Map<Long, Modes> added = Map.of(number, sharing(former, modes));
         folders.of(artifact).append(new HistoryLog(artifact, List.of(), List.of(), added));
+    }
+
+    /** The same, but no path gets a permission that the version's record denies it. */
+    public synchronized void restrictModes(ArtifactId artifact, long number, Modes modes) throws IOException {
+        recordModes(artifact, number, modes.and(records(artifact).modes().getOrDefault(number, modes)));
     }
 
     /** Takes over durable files that are named by their content ids, and notes those that there was no room for. */
@@ -237,7 +285,7 @@ public final class HistoryStore {
             DurableFiles.renameUnsynced(file, target);
         }
         HistoryLog added =
-                new HistoryLog(artifact, List.of(), KeptFileList.of(files), KeptFileList.of(evicted), Map.of());
+                new HistoryLog(artifact, List.of(), KeptFileList.of(files), KeptFileList.of(evicted), Map.of(), null);
         folder.append(added);
         budget.add(added, KeptFile.HOME, addedBytes);
     }
@@ -292,6 +340,11 @@ public final class HistoryStore {
         } catch (IOException e) {
             log.warn("cannot thin out history: {}", e.toString());
         }
+    }
+
+    /** The same for the home's disk, after versions without files. */
+    public void trim() {
+        trim(root);
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.history.store;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.Modes;
-import dev.fileswarm.protocol.content.TreeId;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.io.Writer;
@@ -18,16 +18,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a member of a sync has lent from its history. Each version leads back to the one before, so only the last needs an index.
  * Nothing signs them, but each file is verified against the id that they name.
  *
- * @param index that of the last version
+ * @param index that of the last version; null if the borrower's own history {@linkplain Timeline#reaches reaches} that version
  */
 @NullMarked
-public record Loan(HistoryLog records, Path index) {
+public record Loan(HistoryLog records, @Nullable Path index) {
     /** Reads the records that another machine has sent. Empty unless they are well-formed, and have a version of this artifact. */
     public static Optional<HistoryLog> read(Path file, ArtifactId artifact) throws IOException {
         try {
@@ -48,7 +50,7 @@ public record Loan(HistoryLog records, Path index) {
     }
 
     /**
-     * Writes the records of a sync's versions from a number on, and returns the files that those have and history keeps. Discarded edits are
+     * Writes the records of a sync's versions from a number on, and returns the kept files that those have lost. Discarded edits are
      * in no version. The oldest versions are left out if the records would exceed a size.
      */
     public static List<KeptFile> write(Timeline timeline, long firstNumber, long maxBytes, Path target)
@@ -66,9 +68,13 @@ public record Loan(HistoryLog records, Path index) {
         }
         if (!steps.isEmpty()) steps.addFirst(steps.removeFirst().first());
 
-        Set<TreeId> trees = steps.stream().map(step -> step.version().tree()).collect(Collectors.toSet());
         Set<Long> numbers = steps.stream().map(step -> step.version().number()).collect(Collectors.toSet());
-        Set<String> contents = timeline.keptContentsOf(version -> trees.contains(version.tree()), "");
+        Set<String> contents = steps.stream()
+                .flatMap(step -> step.undo().values().stream())
+                .flatMap(text -> EntryText.parse("", text) instanceof TreeEntry.File file
+                        ? Stream.of(file.content().toString())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
         List<KeptFile> files = all.files().stream()
                 .filter(file -> file.reason() != KeptFile.Reason.DISCARDED
                         && file.version() >= firstNumber

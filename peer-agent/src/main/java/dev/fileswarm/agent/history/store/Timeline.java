@@ -2,8 +2,6 @@ package dev.fileswarm.agent.history.store;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
-import dev.fileswarm.agent.content.tree.ExcerptWriter;
-import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -19,16 +17,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +37,11 @@ public final class Timeline implements Closeable {
     /** The artifact's subfolders of the shelves that have some of its files. */
     private final List<Path> shelved;
 
-    /** By the positions of their versions. */
-    private final Map<Integer, Path> lentIndexes = new HashMap<>();
+    /** By the positions of their last versions. */
+    private final Map<Integer, Loan> lent = new HashMap<>();
 
-    /** The last version's index, which is opened at once because the next push deletes it. Null if it is damaged. */
-    private final @Nullable TreeIndex head;
+    /** The last version's entries, which are opened at once because the next push deletes their index. Null if that is damaged. */
+    private final @Nullable VersionEntries head;
 
     /** Hears how the entries at and below a path differ from version to version, going back in time. */
     public interface Visitor {
@@ -69,11 +66,22 @@ public final class Timeline implements Closeable {
         HistoryLog all = HistoryLog.EMPTY;
         for (Loan loan : loans) {
             all = all.plus(loan.records());
-            lentIndexes.put(all.steps().size() - 1, loan.index());
+            lent.put(all.steps().size() - 1, loan);
         }
         HistoryLog own = folder.records();
         this.records = loans.isEmpty() ? own : own.artifact() == null ? all : all.plus(own);
-        this.head = records.steps().isEmpty() ? null : openIndex(records.steps().size() - 1);
+        this.head = openHead();
+    }
+
+    private @Nullable VersionEntries openHead() {
+        if (records.steps().isEmpty()) return null;
+        try {
+            Loan loan = lent.get(records.steps().size() - 1);
+            if (loan == null) return folder.openLast();
+            return loan.index() == null ? null : VersionEntries.open(loan.index(), Map.of());
+        } catch (IOException e) {
+            return null; // callers report the versions that depend on it
+        }
     }
 
     public HistoryLog records() {
@@ -95,7 +103,11 @@ public final class Timeline implements Closeable {
 
     /** The files of the last version. */
     public Iterable<TreeEntry.File> lastFiles() {
-        return head == null ? List.of() : head.files();
+        if (head == null) return List.of();
+        return () -> head.within("")
+                .filter(TreeEntry.File.class::isInstance)
+                .map(TreeEntry.File.class::cast)
+                .iterator();
     }
 
     /** The entry that the last version has at a path. */
@@ -107,16 +119,16 @@ public final class Timeline implements Closeable {
     public void walk(String path, Visitor visitor) throws IOException {
         for (int anchor = records.steps().size() - 1; anchor >= 0; anchor--) {
             if (!records.isAnchor(anchor)) continue;
-            try (TreeIndex earlier = isLast(anchor) ? null : openIndex(anchor)) {
-                TreeIndex index = isLast(anchor) ? head : earlier;
-                if (index != null) walkFrom(anchor, index, path, visitor);
+            try (VersionEntries entries = openAnchor(anchor)) {
+                if (entries != null) walkFrom(anchor, entries, path, visitor);
             }
         }
     }
 
-    private void walkFrom(int anchor, TreeIndex index, String path, Visitor visitor) throws IOException {
+    private void walkFrom(int anchor, VersionEntries entries, String path, Visitor visitor) throws IOException {
         visitor.restart(step(anchor).version());
-        for (TreeEntry entry : entriesOf(index, path)) visitor.undo(new EntryPair(entry, null));
+        for (Iterator<TreeEntry> rest = entries.within(path).iterator(); rest.hasNext(); )
+            visitor.undo(new EntryPair(rest.next(), null));
         Map<String, Optional<TreeEntry>> undone = new HashMap<>();
         for (int position = anchor; ; position--) {
             VersionStep step = step(position);
@@ -125,7 +137,7 @@ public final class Timeline implements Closeable {
             for (Map.Entry<String, String> change : step.undo().entrySet()) {
                 if (!TreePaths.isWithin(change.getKey(), path)) continue;
                 TreeEntry later =
-                        undone.computeIfAbsent(change.getKey(), index::find).orElse(null);
+                        undone.computeIfAbsent(change.getKey(), entries::find).orElse(null);
                 TreeEntry former = EntryText.parse(change.getKey(), change.getValue());
                 undone.put(change.getKey(), Optional.ofNullable(former));
                 if (former != null || later != null) visitor.undo(new EntryPair(former, later));
@@ -135,37 +147,42 @@ public final class Timeline implements Closeable {
 
     /** Writes an index with at least the entries of a tree at and below a path. Returns false if the records are damaged or lack the tree. */
     public boolean writeIndex(TreeId tree, String path, Path target) throws IOException {
+        int position = positionOf(tree);
+        if (position < 0) return false;
+        try (VersionEntries entries = openAt(position)) {
+            if (entries == null) return false;
+            // Beyond a damaged record, only the id of the whole index proves the result.
+            boolean isUnbroken = isUnbrokenFrom(position);
+            String root = isUnbroken && !entries.index().isSingleFile() ? path : "";
+            entries.write(step(position).version(), root, target);
+            return (root.isEmpty() && !tree.isChange()) ? TreeIndex.idOf(target).equals(tree) : isUnbroken;
+        }
+    }
+
+    /** Whether intact records lead to the entries of a tree. */
+    public boolean reaches(TreeId tree) throws IOException {
+        int position = positionOf(tree);
+        try (VersionEntries entries = position < 0 ? null : openAnchor(anchorOf(position))) {
+            return entries != null && isUnbrokenFrom(position);
+        }
+    }
+
+    /** The last position of a tree, or -1. */
+    private int positionOf(TreeId tree) {
         int position = records.steps().size() - 1;
         while (position >= 0 && !step(position).version().tree().equals(tree)) position--;
-        if (position < 0) return false;
-        NavigableMap<String, String> undone = new TreeMap<>(TreePaths::compare);
-        boolean isUnbroken = true;
+        return position;
+    }
+
+    private int anchorOf(int position) {
         int anchor = position;
-        for (; !records.isAnchor(anchor); anchor++) {
-            isUnbroken &= step(anchor + 1).leadsTo(step(anchor));
-            step(anchor + 1).undo().forEach(undone::putIfAbsent);
-        }
-        try (TreeIndex earlier = isLast(anchor) ? null : openIndex(anchor)) {
-            TreeIndex index = isLast(anchor) ? head : earlier;
-            if (index == null) return false;
-            // Beyond a damaged record, only the id of the whole index proves the result.
-            String root = isUnbroken && !index.isSingleFile() ? path : "";
-            try (ExcerptWriter out = new ExcerptWriter(target, index.isSingleFile())) {
-                List<TreeEntry> former = undone.entrySet().stream()
-                        .filter(change -> TreePaths.isWithin(change.getKey(), root))
-                        .flatMap(change -> Stream.ofNullable(EntryText.parse(change.getKey(), change.getValue())))
-                        .toList();
-                for (EntryPair pair : EntryPair.of(former, entriesOf(index, root))) {
-                    TreeEntry entry = undone.containsKey(pair.any().path()) ? pair.former() : pair.next();
-                    if (entry != null) out.add(entry);
-                }
-                out.finish(step(position).version().body().root());
-            }
-            if (!root.isEmpty()) return true;
-            if (!tree.isChange()) return TreeIndex.idOf(target).equals(tree);
-            IndexSeal.seal(tree, target);
-            return isUnbroken;
-        }
+        while (!records.isAnchor(anchor)) anchor++;
+        return anchor;
+    }
+
+    private boolean isUnbrokenFrom(int position) {
+        return IntStream.range(position, anchorOf(position))
+                .allMatch(earlier -> step(earlier + 1).leadsTo(step(earlier)));
     }
 
     /** The step at a position, with its way back to the one before even if history has an index in place of that. Empty after damage. */
@@ -197,16 +214,14 @@ public final class Timeline implements Closeable {
 
     private Optional<List<EntryPair>> changesAt(int position) throws IOException {
         if (step(position).leadsTo(step(position - 1))) return undoneAt(position);
-        Path file = Files.createTempFile("fileswarm-history", "");
-        try (TreeIndex former = records.isAnchor(position - 1) ? openIndex(position - 1) : null) {
-            if (former == null || !writeIndex(step(position).version().tree(), "", file)) return Optional.empty();
-            try (TreeIndex next = TreeIndex.open(file)) {
-                return Optional.of(
-                        StreamSupport.stream(next.changesSince(former).spliterator(), false)
-                                .toList());
-            }
-        } finally {
-            Files.delete(file);
+        try (VersionEntries former = records.isAnchor(position - 1) ? openAnchor(position - 1) : null;
+                VersionEntries next = former != null && isUnbrokenFrom(position) ? openAt(position) : null) {
+            if (former == null || next == null) return Optional.empty();
+            Iterable<EntryPair> pairs = EntryPair.of(
+                    () -> former.within("").iterator(), () -> next.within("").iterator());
+            return Optional.of(StreamSupport.stream(pairs.spliterator(), false)
+                    .filter(pair -> !pair.isUnchanged())
+                    .toList());
         }
     }
 
@@ -219,27 +234,17 @@ public final class Timeline implements Closeable {
             step(anchor + 1).undo().forEach((path, text) -> {
                 if (undo.containsKey(path)) later.putIfAbsent(path, text);
             });
-        try (TreeIndex index = openIndex(anchor)) {
-            if (index == null) return Optional.empty();
+        try (VersionEntries entries = openAnchor(anchor)) {
+            if (entries == null) return Optional.empty();
             List<EntryPair> changes = new ArrayList<>();
             undo.forEach((path, text) -> {
                 TreeEntry former = EntryText.parse(path, text);
                 String nextText = later.get(path);
-                TreeEntry next = nextText == null ? index.find(path).orElse(null) : EntryText.parse(path, nextText);
+                TreeEntry next = nextText == null ? entries.find(path).orElse(null) : EntryText.parse(path, nextText);
                 if (former != null || next != null) changes.add(new EntryPair(former, next));
             });
             return Optional.of(changes);
         }
-    }
-
-    private static Iterable<TreeEntry> entriesOf(TreeIndex index, String path) {
-        if (path.isEmpty()) return index.entries();
-        Optional<TreeEntry> root = index.find(path);
-        if (!(root.orElse(null) instanceof TreeEntry.Folder))
-            return root.stream().toList();
-        return () -> StreamSupport.stream(index.entries().spliterator(), false)
-                .filter(entry -> TreePaths.isWithin(entry.path(), path))
-                .iterator();
     }
 
     Set<String> keptContentsOf(Pin pin) throws IOException {
@@ -305,14 +310,24 @@ public final class Timeline implements Closeable {
         return records.steps().get(position);
     }
 
-    private boolean isLast(int position) {
-        return position == records.steps().size() - 1;
+    /** Null if an index is damaged. */
+    private @Nullable VersionEntries openAt(int position) {
+        int anchor = anchorOf(position);
+        Map<String, String> undone = new HashMap<>();
+        for (int later = anchor; later > position; later--)
+            undone.putAll(step(later).undo());
+        VersionEntries entries = openAnchor(anchor);
+        return entries == null ? null : entries.with(undone);
     }
 
-    private @Nullable TreeIndex openIndex(int position) {
+    private @Nullable VersionEntries openAnchor(int anchor) {
+        if (anchor == records.steps().size() - 1) return head == null ? null : head.shared();
+        TreeId tree = step(anchor).version().tree();
+        Loan loan = lent.get(anchor);
+        Path file = loan == null ? folder.fileOf(tree.toString()) : loan.index();
+        if (file == null) return positionOf(tree) > anchor ? openAt(positionOf(tree)) : null;
         try {
-            return TreeIndex.open(lentIndexes.getOrDefault(
-                    position, folder.fileOf(step(position).version().tree().toString())));
+            return VersionEntries.open(file, Map.of());
         } catch (IOException e) {
             return null; // callers report the versions that depend on it
         }

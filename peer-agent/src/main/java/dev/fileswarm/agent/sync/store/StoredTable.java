@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.h2.mvstore.Cursor;
@@ -57,6 +59,7 @@ public final class StoredTable implements Storage, AutoCloseable {
     private static final String STATE = "state";
     private static final String VERSION = "version";
     private static final byte[] NOTHING = {};
+    private static final AtomicLong COMMITS = new AtomicLong();
 
     private static final StringDataType IN_INDEX_ORDER = new StringDataType() {
         @Override
@@ -82,6 +85,27 @@ public final class StoredTable implements Storage, AutoCloseable {
     private final Map<String, Optional<PathRow>> recent = new HashMap<>();
 
     private TableState state;
+    private @Nullable ArtifactVersion version;
+
+    /** Only a thread that holds this object's monitor replaces it. */
+    private volatile Commit committed;
+
+    @GuardedBy("this")
+    private RootReference<String, byte[]> committedRows;
+
+    /**
+     * What the last commit has stored beside the rows.
+     *
+     * @param number grows with each commit that changes something, and with each opening of a table
+     * @param version see {@link #version}
+     */
+    public record Commit(
+            long number, TableState state, @Nullable ArtifactVersion version) {
+        /** Empty unless the table has a head, and the signed record of that. */
+        public Optional<ArtifactVersion> signedHead() {
+            return signedOf(state.head(), version);
+        }
+    }
 
     private StoredTable(MVStore store) {
         this.store = store;
@@ -89,6 +113,9 @@ public final class StoredTable implements Storage, AutoCloseable {
         this.keys = openMap("keys");
         this.values = openMap("values");
         this.state = value(STATE, TableState.class).orElse(TableState.NEW);
+        this.version = value(VERSION, ArtifactVersion.class).orElse(null);
+        this.committed = new Commit(COMMITS.incrementAndGet(), state, version);
+        this.committedRows = rows.flushAndGetRoot();
     }
 
     private MVMap<String, byte[]> openMap(String name) {
@@ -139,11 +166,22 @@ public final class StoredTable implements Storage, AutoCloseable {
 
     /** The signed record of the table's head, or of a version near it. */
     public Optional<ArtifactVersion> version() {
-        return value(VERSION, ArtifactVersion.class);
+        return Optional.ofNullable(version);
     }
 
-    public void setVersion(ArtifactVersion version) {
-        setValue(VERSION, version.withoutCopyCount());
+    /** The same if it is that of this head. */
+    public Optional<ArtifactVersion> versionAt(TableState.@Nullable Head head) {
+        return signedOf(head, version);
+    }
+
+    private static Optional<ArtifactVersion> signedOf(TableState.@Nullable Head head, @Nullable ArtifactVersion near) {
+        return Optional.ofNullable(near)
+                .filter(signed -> head != null && signed.tree().equals(head.id().tree()));
+    }
+
+    public void setVersion(ArtifactVersion signed) {
+        version = signed.withoutCopyCount();
+        setValue(VERSION, version);
     }
 
     private <T> Optional<T> value(String name, Class<T> type) {
@@ -158,6 +196,16 @@ public final class StoredTable implements Storage, AutoCloseable {
     /** Returns a snapshot of the rows. Another thread may read it, but an interrupt of that thread closes the file. */
     public Frozen freeze() {
         return new Frozen(store.registerVersionUsage(), rows.flushAndGetRoot());
+    }
+
+    /** Any thread may call it. */
+    public Commit lastCommit() {
+        return committed;
+    }
+
+    /** The same as {@link #freeze} for the last commit. Any thread may call it, and waits at most for a commit to end. */
+    public synchronized Map.Entry<Commit, Frozen> freezeLastCommit() {
+        return Map.entry(committed, new Frozen(store.registerVersionUsage(), committedRows));
     }
 
     /** See {@link #freeze}. */
@@ -195,9 +243,11 @@ public final class StoredTable implements Storage, AutoCloseable {
     }
 
     /** Frees some of the room that former pages take. Call it at rest. */
-    public void compact() {
+    public synchronized void compact() {
         recent.clear();
-        if (store.compact(MIN_FILL_PERCENT, MAX_COMPACTED_BYTES)) store.commit();
+        if (!store.compact(MIN_FILL_PERCENT, MAX_COMPACTED_BYTES)) return;
+        store.commit();
+        committedRows = rows.flushAndGetRoot();
     }
 
     @Override
@@ -265,7 +315,12 @@ public final class StoredTable implements Storage, AutoCloseable {
     public void commit(TableState next, boolean isDurable) {
         if (!next.equals(state)) setValue(STATE, next);
         state = next;
-        store.commit();
+        synchronized (this) {
+            long number = store.hasUnsavedChanges() ? COMMITS.incrementAndGet() : committed.number();
+            store.commit();
+            committedRows = rows.flushAndGetRoot();
+            committed = new Commit(number, state, version);
+        }
         if (isDurable) store.sync();
     }
 

@@ -35,6 +35,9 @@ class ModesTest {
                     actual.put(random.nextInt(folders) + "/" + actual.size(), mode);
             }
             Modes.Builder builder = new Modes.Builder();
+            actual.keySet().stream()
+                    .filter(_ -> random.nextInt(8) == 0)
+                    .forEach(changed -> builder.addFile(changed, choices[random.nextInt(choices.length)]));
             actual.forEach(builder::addFile);
 
             Modes modes = builder.build(random.nextBoolean());
