@@ -3,16 +3,22 @@ package dev.fileswarm.agent.content.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A small file system in memory, where this user may mount one. */
 public final class SmallDisk implements AutoCloseable {
+    private static final int ROOMY_INODES = 1_000_000;
+    private static final String ROOMY = "size=4g,nr_inodes=" + ROOMY_INODES;
+
     private final Path folder;
 
     private SmallDisk(Path folder) {
@@ -27,6 +33,29 @@ public final class SmallDisk implements AutoCloseable {
     /** With a limited number of inodes, of which the root takes one. */
     public static SmallDisk mount(Path folder, int kib, int inodes) throws Exception {
         return mount(folder, "-t", "tmpfs", "-o", "size=" + kib + "k,nr_inodes=" + inodes, "tmpfs");
+    }
+
+    /** A disk that has room until {@link #setFull}. Empty where nothing can be mounted. */
+    public static Optional<SmallDisk> tryMountRoomy(Path folder) throws Exception {
+        return succeeds("mount", "-t", "tmpfs", "-o", ROOMY, "tmpfs", folder.toString())
+                ? Optional.of(new SmallDisk(folder))
+                : Optional.empty();
+    }
+
+    /** Shrinks a roomy disk to the blocks and inodes that it uses, or gives it its room back. */
+    public void setFull(boolean isFull) throws IOException {
+        long usedBytes = folder.toFile().getTotalSpace() - folder.toFile().getFreeSpace();
+        // The size 0 stands for no limit.
+        String limits = isFull
+                ? "size=" + Math.max(1, usedBytes) + ",nr_inodes="
+                        + (ROOMY_INODES - Disk.current().freeInodes(folder))
+                : ROOMY;
+        try {
+            if (!succeeds("mount", "-o", "remount," + limits, folder.toString()))
+                throw new IOException(folder + " does not take " + limits);
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException(e.toString());
+        }
     }
 
     /** Makes a folder appear at a second path, as a container's volume does. */

@@ -5,7 +5,9 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * <p>It ignores the names that start with {@code _}, the path {@code a/secret}, local conflict copies, and, while it has an ignore file, the
  * name {@code tmp}.
  */
-final class SimulatedDisk {
+class SimulatedDisk {
     /** What can be wrong with a path. */
     enum Trouble {
         NONE,
@@ -51,6 +53,16 @@ final class SimulatedDisk {
 
     long tick() {
         return ++time;
+    }
+
+    /** A content that only this write has. Its size is its number. */
+    PathEntry.File fileOf(int write) {
+        return new PathEntry.File(new ContentId(Digest.sha256("" + write), ChunkLayout.standard(write)), false, write);
+    }
+
+    /** A name that is always ignored. */
+    String ignoredName() {
+        return "_build";
     }
 
     boolean isFolder(String path) {

@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs a real {@link Replica} on a simulated disk. Hashing and fetching end only when the test lets them. */
-final class SimulatedMachine implements Folder, Tag, Sources {
+class SimulatedMachine implements Folder, Tag, Sources {
     /** The agent is killed. */
-    private static final class Kill extends RuntimeException {
+    static final class Kill extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Kill() {
@@ -45,7 +45,7 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     final String name;
-    final SimulatedDisk disk = new SimulatedDisk();
+    final SimulatedDisk disk;
 
     /** The paths that each content has had. */
     final Map<ContentId, Set<String>> history = new HashMap<>();
@@ -67,10 +67,10 @@ final class SimulatedMachine implements Folder, Tag, Sources {
 
     PathTable table;
 
-    private final SimulatedTeam team;
-    private final Map<String, PathRow> reads = new LinkedHashMap<>();
+    final SimulatedTeam team;
+    final Map<String, PathRow> reads = new LinkedHashMap<>();
     private final Set<ContentId> cache = new HashSet<>();
-    private final Map<ContentId, Supply> supplies = new LinkedHashMap<>();
+    final Map<ContentId, Supply> supplies = new LinkedHashMap<>();
     private ChainPosition.Parent kept;
     private ChainPosition.Parent keptElsewhere;
     private boolean hasWaitedAMinute;
@@ -83,6 +83,11 @@ final class SimulatedMachine implements Folder, Tag, Sources {
     private boolean isChanged;
 
     SimulatedMachine(SimulatedTeam team, String name, boolean isWriter) {
+        this(team, name, isWriter, new SimulatedDisk());
+    }
+
+    SimulatedMachine(SimulatedTeam team, String name, boolean isWriter, SimulatedDisk disk) {
+        this.disk = disk;
         this.team = team;
         this.name = name;
         this.isWriter = isWriter;
@@ -94,8 +99,27 @@ final class SimulatedMachine implements Folder, Tag, Sources {
 
     void start() {
         if (isRunning() || isGone) return;
-        table = new PathTable(storage);
-        replica = new Replica(new Member(name, table, this, this, this, team.limits, () -> team.now), role());
+        table = openTable();
+        replica = new Replica(new Member(name, table, openFolder(), this, this, team.limits, () -> team.now), role());
+    }
+
+    PathTable openTable() {
+        return new PathTable(storage);
+    }
+
+    Folder openFolder() {
+        return this;
+    }
+
+    /** Ends the faults that are still to come. */
+    void spare() {
+        callsToKill = -1;
+    }
+
+    /** Returns how to restore the home. Call this while the agent does not run. */
+    Runnable backUpHome() {
+        MemoryStorage backup = storage.copy();
+        return () -> forgetHome(backup.copy());
     }
 
     void kill() {
@@ -171,11 +195,11 @@ final class SimulatedMachine implements Folder, Tag, Sources {
         return hasChanged;
     }
 
-    private boolean isObtainable(ContentId content) {
+    boolean isObtainable(ContentId content) {
         return history.containsKey(content) || team.running().anyMatch(machine -> machine.serves(content));
     }
 
-    private boolean serves(ContentId content) {
+    boolean serves(ContentId content) {
         return cache.contains(content)
                 || table.holding(content).anyMatch(row -> {
                     SimulatedDisk.Node node = disk.nodes.get(row.path());
@@ -214,9 +238,10 @@ final class SimulatedMachine implements Folder, Tag, Sources {
         try {
             if (keptElsewhere != null) replica.narrow(keptElsewhere);
         } catch (Kill e) {
-            team.log(name + " is killed");
-            kill();
-        } catch (IOException | InterruptedException e) {
+            killed();
+        } catch (IOException e) {
+            failed(e);
+        } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
         keptElsewhere = null;
@@ -260,14 +285,22 @@ final class SimulatedMachine implements Folder, Tag, Sources {
             replica.become(role());
             replica.step();
         } catch (Kill e) {
-            team.log(name + " is killed");
-            kill();
+            killed();
         } catch (IOException e) {
-            team.log(name + ": " + e.getMessage());
+            failed(e);
         } catch (AgentException | InterruptedException e) {
             throw new AssertionError(e);
         }
         return true;
+    }
+
+    void killed() {
+        team.log(name + " is killed");
+        kill();
+    }
+
+    void failed(IOException cause) {
+        team.log(name + ": " + cause.getMessage());
     }
 
     private void mayBeKilled() {

@@ -9,9 +9,7 @@ import dev.fileswarm.agent.sync.table.Deletions;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.chain.PathEntry;
-import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.content.Digest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,10 +49,19 @@ final class SimulatedTeam {
     private final List<String> log = new ArrayList<>();
     private int writes;
 
+    /** Makes the machines. */
+    interface Maker {
+        SimulatedMachine make(SimulatedTeam team, String name, boolean isWriter);
+    }
+
     SimulatedTeam(int writers, int readers, Deletions.Limits limits) {
+        this(writers, readers, limits, SimulatedMachine::new);
+    }
+
+    SimulatedTeam(int writers, int readers, Deletions.Limits limits, Maker maker) {
         this.limits = limits;
         for (String name : List.of("anna", "ben", "carl", "dora", "eve").subList(0, writers + readers))
-            machines.add(new SimulatedMachine(this, name, machines.size() < writers));
+            machines.add(maker.make(this, name, machines.size() < writers));
         machines.forEach(SimulatedMachine::start);
         settle();
     }
@@ -105,11 +112,9 @@ final class SimulatedTeam {
         };
     }
 
-    /** Writes a content that no file has had. Its size is its number. */
+    /** Writes a content that no file has had. */
     PathEntry.File write(SimulatedMachine machine, String path) {
-        writes++;
-        PathEntry.File file = new PathEntry.File(
-                new ContentId(Digest.sha256("" + writes), ChunkLayout.standard(writes)), false, writes);
+        PathEntry.File file = machine.disk.fileOf(++writes);
         put(machine, path, file);
         alive.add(file.content());
         return file;
