@@ -60,6 +60,23 @@ public final class NameGlob {
         return parser.at;
     }
 
+    /** Splits a glob for a path at the slashes outside bracket expressions, and keeps empty parts. Throws as the constructor does. */
+    public static List<String> split(String glob) {
+        List<String> parts = new ArrayList<>();
+        Parser parser = new Parser(glob);
+        int start = 0;
+        for (int end = 0; end < glob.length(); end = parser.at) {
+            if (parser.accept("[")) {
+                var _ = parser.bracketExpression();
+            } else if (parser.literal() == '/') {
+                parts.add(glob.substring(start, end));
+                start = parser.at;
+            }
+        }
+        parts.add(glob.substring(start));
+        return parts;
+    }
+
     /** The name that a glob without wildcards stands for. */
     public Optional<String> literal() {
         return Optional.ofNullable(exact.literal());
@@ -101,12 +118,13 @@ public final class NameGlob {
 
     private static final class Parser {
         private final String glob;
-        private final int lastClassEnd;
         private int at;
+
+        /** The position of a {@code ]}, which is kept so that a long glob is searched once. */
+        private int close;
 
         Parser(String glob) {
             this.glob = glob;
-            this.lastClassEnd = glob.lastIndexOf(":]");
         }
 
         Form form() {
@@ -146,7 +164,8 @@ public final class NameGlob {
         private IntPredicate member() {
             if (at == glob.length())
                 throw new IllegalArgumentException("a \"[\" is not closed; write \\[ to match one");
-            if (lastClassEnd >= at + 2 && accept("[:")) return characterClass(glob.indexOf(":]", at));
+            if (close >= 0 && close <= at) close = glob.indexOf(']', at + 1);
+            if (close > at + 2 && glob.charAt(close - 1) == ':' && accept("[:")) return characterClass(close - 1);
             int low = literal();
             boolean isRange = at + 1 < glob.length() && !glob.startsWith("-]", at) && accept("-");
             int high = isRange ? literal() : low;

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.content.tree;
 
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import dev.fileswarm.agent.base.text.NameGlob;
 import dev.fileswarm.agent.base.time.Pacer;
 import java.util.ArrayList;
@@ -15,6 +17,8 @@ import java.util.function.Predicate;
  */
 public final class GlobList {
     private static final int STEPS_PER_LOOKUP = 64;
+    private static final Pattern LINE_FEED = Pattern.compile("\r?\n");
+    private static final Pattern RETURN = Pattern.compile("\r(?!])");
 
     private final List<PathGlob> globs;
 
@@ -59,13 +63,26 @@ public final class GlobList {
 
     /** Reads the text of an ignore file, which may have comments, blank lines and trailing spaces. Throws as {@link #of}. */
     public static GlobList ofIgnoreFile(String text) {
-        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have
-        // stored.
-        return of(text.lines()
-                .map(line -> line.startsWith("\ufeff") ? line.substring(1) : line)
-                .map(GlobList::withoutTrailingSpaces)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .toList());
+        return of(patternsIn(text).toList());
+    }
+
+    /** Reads a {@code .gitignore}. As in Git, a line that is malformed matches nothing. */
+    public static GlobList ofGitignore(String text) {
+        return of(patternsIn(text).filter(PathGlob::canMatchInGit).toList());
+    }
+
+    /**
+     * The lines of an ignore file. As in Git, a carriage return can belong to a pattern, such as {@code Icon[\r]}. It ends a line only
+     * before a line feed, or in a file that has no line feed.
+     */
+    public static Stream<String> linesOf(String text) {
+        Stream<String> lines = text.contains("\n") ? LINE_FEED.splitAsStream(text + "\n") : RETURN.splitAsStream(text);
+        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have stored.
+        return lines.map(line -> line.startsWith("\ufeff") ? line.substring(1) : line);
+    }
+
+    private static Stream<String> patternsIn(String text) {
+        return linesOf(text).map(GlobList::withoutTrailingSpaces).filter(line -> !line.isEmpty() && !line.startsWith("#"));
     }
 
     public boolean isEmpty() {

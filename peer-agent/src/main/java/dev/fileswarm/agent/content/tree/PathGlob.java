@@ -26,7 +26,7 @@ final class PathGlob {
         String glob = pattern.substring(isNegated ? 1 : 0, pattern.length() - (isFolderOnly ? 1 : 0));
         isAnchored = glob.contains("/");
         composed = NameGlob.composed(glob);
-        for (String part : glob.split("/", -1)) {
+        for (String part : NameGlob.split(glob)) {
             if (part.isEmpty() || part.equals(".")) continue;
             boolean isAnyDepth = part.length() > 1 && part.chars().allMatch(character -> character == '*');
             parts.add(isAnyDepth ? ANY_DEPTH : new NameGlob(part));
@@ -34,6 +34,17 @@ final class PathGlob {
         if (parts.isEmpty()) throw new IllegalArgumentException("it names nothing; use * for everything");
         // A trailing "/**" matches everything inside a folder, but not the folder itself.
         if (ANY_DEPTH.equals(parts.getLast())) parts.add(ANY_NAME);
+    }
+
+    /** Git passes over a malformed pattern, and over one with an empty name or {@code .} in it. */
+    static boolean canMatchInGit(String pattern) {
+        try {
+            var _ = new PathGlob(pattern);
+            return NameGlob.split(pattern.replaceAll("\\A!?/?|/\\z", "")).stream()
+                    .noneMatch(part -> part.isEmpty() || part.equals("."));
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
     }
 
     /** For a pattern without wildcards, the only name that it matches, or the only path with a slash before it. */

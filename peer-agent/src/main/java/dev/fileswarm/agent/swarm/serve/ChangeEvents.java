@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -23,6 +25,9 @@ public final class ChangeEvents implements AutoCloseable {
 
     private final Consumer<Path> onChange;
     private final Runnable onFailure;
+
+    /** The folders with a path that has no events, at any depth. */
+    private final Set<Path> withSkipped = ConcurrentHashMap.newKeySet();
 
     private @Nullable FolderEvents events;
     private boolean isFollowing;
@@ -49,6 +54,7 @@ public final class ChangeEvents implements AutoCloseable {
         root = now;
         isFollowing = true;
         isStale = false;
+        withSkipped.clear();
         failure = null;
         if (now == null || now.kind() != FileStatus.Kind.FOLDER) return true;
         isLocal = new Volume(folder).isLocal();
@@ -56,13 +62,25 @@ public final class ChangeEvents implements AutoCloseable {
                 folder,
                 // The first folder that is too deep causes the push that refuses it.
                 path -> path.getNameCount() - folder.getNameCount() > TreeLimits.MAX_DEPTH + 1
-                        || (!path.endsWith(ScanOptions.IGNORE_FILE) && isLeftOut.test(path)),
+                        || isSkipped(path, isLeftOut),
                 path -> {
-                    if (path.equals(folder) || path.endsWith(ScanOptions.IGNORE_FILE)) renew();
+                    if (path.equals(folder) || path.endsWith(ScanOptions.IGNORE_FILE) || mayUncover(path)) renew();
                     onChange.accept(path);
                 },
                 this::failed);
         return true;
+    }
+
+    private boolean isSkipped(Path path, Predicate<Path> isLeftOut) {
+        if (ScanOptions.isIgnoreFile(String.valueOf(path.getFileName())) || !isLeftOut.test(path)) return false;
+        Path above = path.getParent();
+        while (above != null && withSkipped.add(above)) above = above.getParent();
+        return true;
+    }
+
+    /** A project brings many {@code .gitignore} files, so only one that may have hidden something is worth a fresh start. */
+    private boolean mayUncover(Path path) {
+        return path.endsWith(ScanOptions.GITIGNORE) && withSkipped.contains(path.getParent());
     }
 
     /** Makes the next {@link #follow} start afresh. Thread-safe. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.disk;
 
+import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,7 @@ public final class Companions {
 
     /** Whether a program would come back to the path of this file, so that it must be neither replaced nor renamed. */
     static boolean holdsPath(Path file) throws IOException {
-        return IncompleteFiles.isOpenDocument(file) || hasPendingLog(file);
+        return WorkFiles.isOpenDocument(file) || hasPendingLog(file);
     }
 
     /** Whether this is a database whose state is partly in its log, or such a log. SQLite would apply the log to any other version too. */

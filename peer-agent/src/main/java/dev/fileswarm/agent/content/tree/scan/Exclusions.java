@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import java.nio.file.LinkOption;
+import java.util.function.Function;
+import java.nio.charset.StandardCharsets;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.ConflictNames;
@@ -28,13 +31,7 @@ final class Exclusions {
     private static final Pattern DELETED =
             Pattern.compile("\\.(nfs\\.?|fuse_hidden|smbdelete|__smb|__afs)[\\p{XDigit}.]{4,}");
 
-    private static final Pattern EDITOR_FILE = Pattern.compile(String.join(
-            "|",
-            "\\..+\\.(?:sw[a-px]|swpx|kate-swp)|.+~", // Vim, Kate
-            "\\.#.+|#.+#", // Emacs
-            "\\.~lock\\..+#|lu\\d\\w+\\.tmp|~\\$.+", // LibreOffice, Microsoft Office
-            "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
-
+    private static final Pattern INNER_RETURN = Pattern.compile("\\r[^\\r\\]]");
     private static final Pattern ESCAPED_LETTER = Pattern.compile("\\\\[\\p{L}\\p{N}]");
 
     /** The ignore files that apply in one folder are in memory together, where each name and each wildcard is an object. */
@@ -47,6 +44,11 @@ final class Exclusions {
     /** In order of precedence: the excludes, then the ignore files from the innermost outwards. */
     private final List<Rule> rules;
 
+    /** The {@code .gitignore} files, from the innermost outwards. They can leave more out, and take nothing that another rule leaves out. */
+    private final List<Rule> gitRules;
+
+    private final boolean usesGitignore;
+
     /** Whether an ignore file names this folder or one above it, so that only the tracked paths in it are taken. */
     private final boolean isIgnored;
 
@@ -58,26 +60,60 @@ final class Exclusions {
     }
 
     Exclusions(ScanOptions options) {
-        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")), /* isIgnored= */ false);
+        this(options, /* usesGitignore= */ false);
     }
 
-    private Exclusions(ScanOptions options, List<Rule> rules, boolean isIgnored) {
+    /** @param usesGitignore whether {@code .gitignore} files apply where no ignore file has an {@link GitignoreAnswer answer} */
+    Exclusions(ScanOptions options, boolean usesGitignore) {
+        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")), List.of(), usesGitignore, /* isIgnored= */ false);
+    }
+
+    private Exclusions(ScanOptions options, List<Rule> rules, List<Rule> gitRules, boolean usesGitignore, boolean isIgnored) {
         this.isIgnored = isIgnored;
         this.options = options;
         this.rules = rules;
+        this.gitRules = gitRules;
+        this.usesGitignore = usesGitignore;
     }
 
-    /** The rules inside a folder, which add its ignore file. */
+    /** The rules inside a folder, which add its ignore files. */
     Exclusions inside(Path folder, int depth) throws ScanException {
-        Path file = folder.resolve(ScanOptions.IGNORE_FILE);
-        if (!Files.isRegularFile(file)) return this;
+        Exclusions own = withOwnFileOf(folder, depth);
+        return own.usesGitignore
+                ? own.reading(folder.resolve(ScanOptions.GITIGNORE), Exclusions::decodeAsGit, text -> own.withGitignore(text, depth))
+                : own;
+    }
+
+    /** Adds only the {@code .fileswarmignore} of a folder. */
+    Exclusions withOwnFileOf(Path folder, int depth) throws ScanException {
+        return reading(folder.resolve(ScanOptions.IGNORE_FILE), SavedText::decode, text -> {
+            GlobList.linesOf(text).forEach(Exclusions::refuseMisreading);
+            return withIgnoreFile(text, depth);
+        });
+    }
+
+    /** The rules of a folder as a sync reads them, which waits for a file that is being written. Half of it may let secrets through. */
+    Exclusions insideOnceFinished(Path folder, int depth) throws ScanException {
+        requireFinished(folder.resolve(ScanOptions.IGNORE_FILE));
+        Exclusions inner = inside(folder, depth);
+        if (inner.usesGitignore) requireFinished(folder.resolve(ScanOptions.GITIGNORE));
+        return inner;
+    }
+
+    private static void requireFinished(Path file) throws ScanException {
+        Optional<String> reason = Files.exists(file) ? new IncompleteFiles().reasonFor(file) : Optional.empty();
+        if (reason.isPresent()) throw ScanException.invalidIgnoreFile(file, reason.get());
+    }
+
+    private Exclusions reading(Path file, Function<byte[], String> decoder, Function<String, Exclusions> adding) throws ScanException {
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) return this;
+        if (!Files.isRegularFile(file)) throw ScanException.invalidIgnoreFile(file, "it is neither a file nor a link to one");
         try {
             if (Files.size(file) > MAX_IGNORE_BYTES) throw ScanException.largeIgnoreFile(file);
-            String text = SavedText.decode(SavedText.read(Files.newInputStream(file), MAX_IGNORE_BYTES));
-            if (isTooLarge(rules.stream().map(Rule::text).collect(Collectors.joining()) + text))
+            String text = decoder.apply(SavedText.read(Files.newInputStream(file), MAX_IGNORE_BYTES));
+            if (isTooLarge(allRules().map(Rule::text).collect(Collectors.joining()) + text))
                 throw ScanException.largeIgnoreFile(file);
-            text.lines().forEach(Exclusions::refuseWindowsPath);
-            return withIgnoreFile(text, depth);
+            return adding.apply(text);
         } catch (ScanException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -87,8 +123,19 @@ final class Exclusions {
         }
     }
 
-    /** Git reads {@code data\raw} as {@code dataraw}, which would publish the folder that the user means to leave out. */
-    private static void refuseWindowsPath(String line) {
+    private Stream<Rule> allRules() {
+        return Stream.concat(rules.stream(), gitRules.stream());
+    }
+
+    /** Git compares bytes, so a comment in another encoding does no harm. A NUL is still refused. */
+    private static String decodeAsGit(byte[] bytes) {
+        return SavedText.decode(new SavedText(bytes, StandardCharsets.UTF_8).lenient().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Git reads {@code data\raw} as {@code dataraw}, and two lines with a carriage return between them as one. Either would publish what the user means to leave out. */
+    private static void refuseMisreading(String line) {
+        if (INNER_RETURN.matcher(line).find())
+            throw new IllegalArgumentException("the line " + TreePaths.quote(line) + " has a carriage return; save the file with one kind of line ending");
         if (!line.startsWith("#")
                 && ESCAPED_LETTER.matcher(line.replace("\\\\", "/")).find())
             throw new IllegalArgumentException(
@@ -106,15 +153,47 @@ final class Exclusions {
 
     /** The rules for a subfolder that is taken, before its own ignore file is added. */
     Exclusions entering(List<String> names) {
-        return ruleFor(names, /* isFolder= */ true).isPresent()
-                ? new Exclusions(options, rules, /* isIgnored= */ true)
+        return lists(names, /* isFolder= */ true)
+                ? new Exclusions(options, rules, gitRules, usesGitignore, /* isIgnored= */ true)
                 : this;
     }
 
     Exclusions withIgnoreFile(String text, int depth) {
         List<Rule> extended = new ArrayList<>(rules);
         extended.add(1, new Rule(GlobList.ofIgnoreFile(text), depth, LeftOutReason.IGNORED, text));
-        return new Exclusions(options, extended, isIgnored);
+        return new Exclusions(options, extended, gitRules, GitignoreAnswer.in(text).orElse(usesGitignore), isIgnored);
+    }
+
+    private Exclusions withGitignore(String text, int depth) {
+        List<Rule> extended = new ArrayList<>(gitRules);
+        extended.addFirst(new Rule(GlobList.ofGitignore(text), depth, LeftOutReason.GITIGNORED, text));
+        return new Exclusions(options, rules, extended, usesGitignore, isIgnored);
+    }
+
+    boolean isIgnored() {
+        return isIgnored;
+    }
+
+    /** Whether a pattern leaves out a path, or a folder above it. */
+    boolean lists(List<String> names, boolean isFolder) {
+        if (isIgnored) return true;
+        GlobList.Match match = firstMatch(rules, names, isFolder);
+        return match == GlobList.Match.NONE ? isGitignored(names, isFolder) : match == GlobList.Match.MATCHED;
+    }
+
+    /** The answer about {@code .gitignore} files has to reach the other machines, whatever those files list. */
+    private boolean isGitignored(List<String> names, boolean isFolder) {
+        return usesGitignore
+                && firstMatch(gitRules, names, isFolder) == GlobList.Match.MATCHED
+                && !names.getLast().equals(ScanOptions.IGNORE_FILE);
+    }
+
+    private static GlobList.Match firstMatch(List<Rule> rules, List<String> names, boolean isFolder) {
+        for (Rule rule : rules) {
+            GlobList.Match match = rule.match(names, isFolder);
+            if (match != GlobList.Match.NONE) return match;
+        }
+        return GlobList.Match.NONE;
     }
 
     /** The text of the ignore file that the folder at this depth has. */
@@ -154,14 +233,16 @@ final class Exclusions {
         if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
             return Optional.of(LeftOutReason.OWN_FILE);
         if (isIgnored) return Optional.of(LeftOutReason.IGNORED);
+        if (!isFolder && options.skipsEditorFiles() && WorkFiles.isLog(location)) return Optional.of(LeftOutReason.DATABASE_LOG);
         for (Rule rule : rules) {
             GlobList.Match match = rule.match(names, isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
+        if (isGitignored(names, isFolder)) return Optional.of(LeftOutReason.GITIGNORED);
         if (!isFolder && ConflictNames.isOne(names.getLast())) return Optional.of(LeftOutReason.CONFLICT);
         if (!isFolder && isDeleted(names.getLast())) return Optional.of(LeftOutReason.DELETED);
-        if (!isFolder && options.skipsEditorFiles() && isEditorFile(names.getLast()))
+        if (options.skipsEditorFiles() && WorkFiles.isOfEditor(location, names.getLast(), isFolder))
             return Optional.of(LeftOutReason.EDITOR_FILE);
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
@@ -195,12 +276,6 @@ final class Exclusions {
             current = current.entering(names);
         }
         return false;
-    }
-
-    /** The first and last characters spare most names the pattern. */
-    private static boolean isEditorFile(String name) {
-        return (name.startsWith(".") || name.startsWith("~") || "~#_p".indexOf(name.charAt(name.length() - 1)) >= 0)
-                && EDITOR_FILE.matcher(name).matches();
     }
 
     private static boolean isDeleted(String name) {

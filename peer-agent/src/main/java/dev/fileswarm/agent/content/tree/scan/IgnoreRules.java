@@ -16,12 +16,21 @@ public final class IgnoreRules {
     private static final int MAX_FOLDERS = 10_000;
 
     private final Path root;
-    private final ScanOptions options;
+    private final Exclusions top;
     private final Map<String, Exclusions> byFolder = new ConcurrentHashMap<>();
 
     public IgnoreRules(Path root, ScanOptions options) {
+        this(root, new Exclusions(options));
+    }
+
+    private IgnoreRules(Path root, Exclusions top) {
         this.root = root;
-        this.options = options;
+        this.top = top;
+    }
+
+    /** The rules that a folder would have if its user said yes to {@code .gitignore} files. An answer that it has still holds. */
+    public static IgnoreRules withGitignore(Path root, ScanOptions options) {
+        return new IgnoreRules(root, new Exclusions(options, /* usesGitignore= */ true));
     }
 
     /** Call this when an ignore file or a folder may have changed. */
@@ -41,9 +50,14 @@ public final class IgnoreRules {
                 .or(() -> Optional.of(LeftOutReason.DESKTOP_FILE).filter(_ -> !isFolder && rules.isDesktopFile(names)));
     }
 
+    /** Whether a line of an ignore file names a path, or a folder above it. The path need not exist. Throws as {@link #reasonIfNew}. */
+    public boolean lists(String path, boolean isFolder) throws ScanException {
+        return inside(TreePaths.parent(path)).lists(namesOf(path), isFolder);
+    }
+
     /** Whether no version may have this path, since it belongs to version control or to Fileswarm itself. */
     public boolean isReserved(String path) {
-        return new Exclusions(options).isReserved(PathNames.current().locate(root, path), TreePaths.name(path));
+        return top.isReserved(PathNames.current().locate(root, path), TreePaths.name(path));
     }
 
     private Exclusions inside(String folder) throws ScanException {
@@ -51,14 +65,8 @@ public final class IgnoreRules {
         if (known != null) return known;
         List<String> names = namesOf(folder);
         Path location = folder.isEmpty() ? root : PathNames.current().locate(root, folder);
-        Path file = location.resolve(ScanOptions.IGNORE_FILE);
-        // Half of an ignore file may let secrets through.
-        Optional<String> unfinished = Files.exists(file) ? new IncompleteFiles().reasonFor(file) : Optional.empty();
-        if (unfinished.isPresent()) throw ScanException.unfinished(file, unfinished.get());
-        Exclusions outer = folder.isEmpty()
-                ? new Exclusions(options)
-                : inside(TreePaths.parent(folder)).entering(names);
-        Exclusions rules = outer.inside(location, names.size());
+        Exclusions outer = folder.isEmpty() ? top : inside(TreePaths.parent(folder)).entering(names);
+        Exclusions rules = outer.isIgnored() ? outer : outer.insideOnceFinished(location, names.size());
         if (byFolder.size() == MAX_FOLDERS) byFolder.clear();
         byFolder.put(folder, rules);
         return rules;

@@ -48,8 +48,9 @@ public final class IncompleteFiles {
         if (DOWNLOAD_SUFFIXES.contains(suffixOf(name))
                 || COMPANION_SUFFIXES.stream().anyMatch(suffix -> new File(file + suffix).exists()))
             return Optional.of("it looks like an unfinished download");
-        if (isOpen(file) && !isOpenDocument(file)) return Optional.of("a program has it open for writing");
+        if (isOpen(file) && !WorkFiles.isOpenDocument(file)) return Optional.of("a program has it open for writing");
         if (isMapped(file)) return Optional.of(MAPPED);
+        if (WorkFiles.hasPendingLog(file)) return Optional.of(WorkFiles.PENDING_LOG);
         return hasKnownFormat(name) && isTruncated(file, suffixOf(name))
                 ? Optional.of("it looks truncated")
                 : Optional.empty();
@@ -67,11 +68,6 @@ public final class IncompleteFiles {
         if (!hasKnownFormat(path)) return;
         if (sizeBytes < SMALL_FILE_BYTES && smallFiles++ >= MAX_PROBED_SMALL_FILES) return;
         if (isTruncated(location, suffix) || (!suffix.equals("bin") && isOpen(location))) files = files.with(path);
-    }
-
-    /** LibreOffice keeps a document open for writing until its window is closed. */
-    public static boolean isOpenDocument(Path file) {
-        return Files.exists(file.resolveSibling(".~lock." + file.getFileName() + "#"));
     }
 
     private synchronized boolean isOpen(Path file) {

@@ -6,10 +6,12 @@ public enum LeftOutReason {
     OWN_FILE("Fileswarm's own files"),
     EXCLUDED("matched by --exclude"),
     IGNORED("matched by .fileswarmignore"),
+    GITIGNORED("matched by .gitignore"),
     SPECIAL_FILE("sockets, devices and pipes"),
     BYTECODE("Python bytecode that receivers would compile again"),
     DELETED("deleted files that a program still has open"),
-    EDITOR_FILE("editors' swap, backup and lock files"),
+    EDITOR_FILE("editors' swap, backup, lock and temporary files"),
+    DATABASE_LOG("SQLite's logs"),
     DESKTOP_FILE("Finder's and Explorer's own files"),
     CONFLICT("your side of conflicts, until you rename it"),
     UNFINISHED("unfinished files");

@@ -27,6 +27,7 @@ public record ScanOptions(
         Iterable<TreeEntry> carried) {
 
     public static final String IGNORE_FILE = ".fileswarmignore";
+    public static final String GITIGNORE = ".gitignore";
 
     public static final ScanOptions DEFAULT = new ScanOptions(
             GlobList.of(List.of()),
@@ -75,6 +76,11 @@ public record ScanOptions(
     public ScanOptions withoutEditorFiles() {
         return new ScanOptions(
                 excludes, links, rehash, ownFiles, observer, /* skipsEditorFiles= */ true, screen, carried);
+    }
+
+    /** Whether a file of this name can have patterns that leave paths out. */
+    public static boolean isIgnoreFile(String name) {
+        return name.equals(IGNORE_FILE) || name.equals(GITIGNORE);
     }
 
     /** Whether a scan of the root leaves out a path below it, which need not exist. False if an ignore file is unreadable. */
