@@ -9,7 +9,10 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
+import dev.fileswarm.agent.content.tree.scan.GitignoreAnswer;
+import dev.fileswarm.agent.content.tree.scan.IgnoreRules;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.FolderScans;
@@ -44,6 +47,7 @@ import dev.fileswarm.agent.sync.store.SyncStore;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +76,8 @@ final class SyncStart {
     /** Whether the folder's edits have stayed on this machine so far. */
     private final boolean beginsToSend;
 
-    private final Gitignores gitignores;
+    /** How many of the counted files a {@code .gitignore} lists, while the folder has no answer about those. */
+    private long gitignored;
 
     /** Fails if the folder cannot be synced. */
     SyncStart(SyncParts parts, SyncRequest request, List<WatchStatus> others)
@@ -104,7 +109,6 @@ final class SyncStart {
         this.isRunning = running.isPresent();
         this.beginsToSend = role == SyncRole.WRITER
                 && running.filter(other -> other.sync() == SyncRole.WRITER).isEmpty();
-        this.gitignores = new Gitignores(path);
         boolean isOwn = tag.artifact().owner().equals(parts.machine());
         if (!isOwn && !(request.writers().isEmpty() && request.readers().isEmpty()))
             throw ErrorCode.NOT_ALLOWED.exception(
@@ -218,7 +222,7 @@ final class SyncStart {
     SyncPreview preview(AgentListener listener) throws AgentException, IOException, InterruptedException {
         long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
         if (version == null)
-            return new SyncPreview(sync.target(), role, true, false, false, 0, present, 0, 0, gitignores.listed());
+            return new SyncPreview(sync.target(), role, true, false, false, 0, present, 0, 0, gitignored);
         if (!hasFiles() && !sync.selection().hasPatterns())
             return new SyncPreview(sync.target(), role, false, false, isPublic(), version.files(), 0, 0, 0, 0);
         try (Checkout checkout = !hasFiles()
@@ -266,18 +270,24 @@ final class SyncStart {
 
     /** The files that a push would take. Reads none. */
     private long countFiles() throws AgentException, IOException, InterruptedException {
+        ScanOptions options = FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles();
+        IgnoreRules rules = new IgnoreRules(sync.folder(), options);
+        boolean asksGit = version == null && !Boolean.FALSE.equals(request.usesGitignore());
         AtomicLong files = new AtomicLong();
+        gitignored = 0;
         try {
             ExtraEntries.find(
-                    List.of(),
-                    sync.folder(),
-                    PathFilter.ALL,
-                    FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles(),
-                    ExtraEntries.Depth.FILES_ONLY,
-                    path -> {
+                    List.of(), sync.folder(), PathFilter.ALL, options, ExtraEntries.Depth.FILES_ONLY, path -> {
                         files.incrementAndGet();
-                        if (version == null) gitignores.examine(path);
+                        try {
+                            if (asksGit && rules.awaitsAnswer(path, /* isFolder= */ false)) gitignored++;
+                        } catch (ScanException e) {
+                            throw new UncheckedIOException(e);
+                        }
                     });
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof ScanException unusable) throw TreeProblems.of(unusable);
+            throw e;
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }
@@ -327,9 +337,9 @@ final class SyncStart {
         if (!hasFiles()) return;
         if (version == null) {
             if (!Boolean.FALSE.equals(request.usesGitignore())) countFiles();
-            if (request.usesGitignore() == null && gitignores.listed() > 0)
+            if (request.usesGitignore() == null && gitignored > 0)
                 throw ErrorCode.NOT_CONFIRMED.exception(
-                        "nothing was synced, because .gitignore lists " + Count.of(gitignores.listed(), "file") + " of "
+                        "nothing was synced, because .gitignore lists " + Count.of(gitignored, "file") + " of "
                                 + sync.path(),
                         "add --gitignore to leave them out, or --no-gitignore to sync them too");
         } else if (!request.keepsBoth()
@@ -346,8 +356,8 @@ final class SyncStart {
         boolean adopts = former == null ? version != null && hasFiles() && isWorkingCopy() : former.adopts();
         Files.createDirectories(sync.folder());
         if (former == null) store.delete(sync);
+        recordAnswer();
         if (version == null) {
-            gitignores.adopt();
             // A new artifact is private from its first version on.
             parts.artifacts().readers().replace(sync.artifact().latest(), firstReaders());
             try (ServedCheckpoint checkpoints = new ServedCheckpoint(
@@ -366,6 +376,21 @@ final class SyncStart {
                 former == null ? List.of() : former.recent(),
                 former == null || request.selection() != null ? sync.selection() : former.selection(),
                 former != null && former.isPaused());
+    }
+
+    /** A machine that joins takes the ignore file of the tag, if that has one. A second one would be a conflict. */
+    private void recordAnswer() throws AgentException, IOException, InterruptedException {
+        if (request.usesGitignore() == null) return;
+        if (version != null && Files.notExists(sync.folder().resolve(ScanOptions.IGNORE_FILE))) {
+            try (TreeIndex index = TreeIndex.open(entriesOf(version))) {
+                if (index.find(ScanOptions.IGNORE_FILE).isPresent()) return;
+            }
+        }
+        try {
+            GitignoreAnswer.record(sync.folder(), request.usesGitignore());
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        }
     }
 
     /** The writers can read without being on the list. */

@@ -6,10 +6,11 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.review.Finding;
-import dev.fileswarm.agent.sync.disk.Companions;
+import dev.fileswarm.agent.sync.disk.Obstacles;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -36,6 +37,7 @@ final class WaitingPaths {
     private static final Set<Obstacle.Reason> NEEDING_USER = EnumSet.of(
             Obstacle.Reason.HELD_DELETION,
             Obstacle.Reason.HELD_INCOMING_DELETION,
+            Obstacle.Reason.IGNORED,
             Obstacle.Reason.KEPT_BACK,
             Obstacle.Reason.WAS_IGNORED,
             Obstacle.Reason.LINK_LEADS_OUTSIDE,
@@ -148,8 +150,20 @@ final class WaitingPaths {
                 add(names + ", because a link must not lead outside the folder", Advice.of(IGNORING));
             case SPECIAL -> add(names + ", because sockets, pipes and devices cannot be synced", Advice.of(IGNORING));
             case IMPOSSIBLE_NAME -> add(detailed, Advice.of("rename such a path on the machine that has it"));
-            case UNREADABLE ->
-                add(detailed + ", which cannot be read", Advice.of("make it readable for the agent's account"));
+            case IGNORED ->
+                add(
+                        names + ", which a .gitignore lists",
+                        Advice.of("to leave out what such files list, now and later: ")
+                                .command(sync.arguments("sync") + " --gitignore")
+                                .and("; to sync it too: ")
+                                .command(sync.arguments("sync") + " --no-gitignore"));
+            case UNREADABLE -> {
+                if (detail.startsWith(Obstacles.UNUSABLE_RULES))
+                    add(
+                            names + ", because it " + detail,
+                            Advice.of("its folder goes on when you have corrected or closed that file"));
+                else add(detailed + ", which cannot be read", Advice.of("make it readable for the agent's account"));
+            }
             case NOT_WRITABLE ->
                 add(
                         detailed + ", which cannot be changed here",
@@ -159,7 +173,7 @@ final class WaitingPaths {
                         names + ", which is to become a file, but has files that are left out",
                         Advice.of("move those files elsewhere"));
             case UNFINISHED -> {
-                if (detail.equals(Companions.PENDING_LOG))
+                if (detail.equals(WorkFiles.PENDING_LOG))
                     add(detailed, Advice.of("a database follows when it is closed; " + AFTER_CRASH));
                 else
                     addAllowable(

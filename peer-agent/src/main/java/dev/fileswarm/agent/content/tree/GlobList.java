@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.content.tree;
 
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import dev.fileswarm.agent.base.text.NameGlob;
 import dev.fileswarm.agent.base.time.Pacer;
 import java.util.ArrayList;
@@ -9,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Patterns in gitignore syntax, of which the last matching one decides. A leading {@code ./} anchors a pattern too. Thread-safe.
@@ -77,12 +77,15 @@ public final class GlobList {
      */
     public static Stream<String> linesOf(String text) {
         Stream<String> lines = text.contains("\n") ? LINE_FEED.splitAsStream(text + "\n") : RETURN.splitAsStream(text);
-        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have stored.
+        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have
+        // stored.
         return lines.map(line -> line.startsWith("\ufeff") ? line.substring(1) : line);
     }
 
     private static Stream<String> patternsIn(String text) {
-        return linesOf(text).map(GlobList::withoutTrailingSpaces).filter(line -> !line.isEmpty() && !line.startsWith("#"));
+        return linesOf(text)
+                .map(GlobList::withoutTrailingSpaces)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"));
     }
 
     public boolean isEmpty() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsBoth whether a folder whose files have no common history with the artifact may be merged with it
  * @param allowed see {@link PushRequest#allowed}
  * @param selection the paths that this machine takes; null for those that it takes already, or else for all
- * @param usesGitignore whether a new artifact leaves out what {@code .gitignore} files list; null to refuse if that makes a difference
+ * @param usesGitignore whether the folder leaves out what {@code .gitignore} files list; null to refuse a new artifact if that makes a difference
  * @param sharesHistory whether the added writers may fetch files from before they were added
  */
 @NullMarked

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.swarm.serve;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -10,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.tree.displaced.StepProbe;
 import dev.fileswarm.agent.content.tree.scan.IgnoreRules;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.folder.working.FolderScans;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.platform.Ability;
@@ -165,10 +166,14 @@ public final class DiskFolder implements Folder {
         boolean isFolder = status.kind() == FileStatus.Kind.FOLDER;
         Optional<LeftOutReason> leftOut = row.isTracked() ? Optional.empty() : reasonToLeaveOut(row.path(), status);
         if (leftOut.isPresent()) {
-            if (known.isBlockedBy(Obstacle.Reason.IGNORED) && known.isFolder() == isFolder) return known;
-            if (!row.isGuarded()) parts.owner.leftOut(row.path(), leftOut.get());
-            return Local.blocked(Obstacle.Reason.IGNORED.alone(), isFolder, status.identity());
+            if (!known.isBlockedBy(Obstacle.Reason.IGNORED) && !row.isGuarded())
+                parts.owner.leftOut(row.path(), leftOut.get());
+            boolean isListed = leftOut.get() == LeftOutReason.IGNORED || leftOut.get() == LeftOutReason.GITIGNORED;
+            return known.ignored(
+                    isListed ? Obstacle.LISTED : Obstacle.Reason.IGNORED.alone(), isFolder, status.identity());
         }
+        if (!row.isTracked() && rules.awaitsAnswer(row.path(), isFolder))
+            return known.ignored(Obstacle.UNANSWERED, isFolder, status.identity());
         Optional<Obstacle> obstacle = row.isTracked() ? Optional.empty() : obstacleToName(row.path());
         if (obstacle.isEmpty() && isFolder) obstacle = obstacleToFolder(row, status);
         if (obstacle.isPresent()) return Local.blocked(obstacle.get(), isFolder, status.identity());
@@ -189,9 +194,17 @@ public final class DiskFolder implements Folder {
     }
 
     private Optional<LeftOutReason> reasonToLeaveOut(String path, FileStatus status) throws IOException {
-        if (status.kind() == FileStatus.Kind.FILE && Companions.isIdle(locate(path)))
-            return Optional.of(LeftOutReason.EDITOR_FILE);
-        return rules.reasonIfNew(path, status.kind() == FileStatus.Kind.FOLDER);
+        Optional<LeftOutReason> reason = rules.reasonIfNew(path, status.kind() == FileStatus.Kind.FOLDER);
+        return reason.equals(Optional.of(LeftOutReason.DATABASE_LOG)) && delaysItsDatabase(path)
+                ? Optional.empty()
+                : reason;
+    }
+
+    /** Such a log counts as unfinished, so that the status shows that the others lack its transactions. */
+    private boolean delaysItsDatabase(String log) throws IOException {
+        return WorkFiles.isPendingLog(locate(log))
+                && rules.reasonIfNew(log.substring(0, log.lastIndexOf('-')), /* isFolder= */ false)
+                        .isEmpty();
     }
 
     private Optional<Obstacle> obstacleToName(String path) throws IOException {
@@ -348,7 +361,7 @@ public final class DiskFolder implements Folder {
                     || !isInRealFolder(to, folders)
                     || !isAsKnown(statusOf(from.path()), from)) return new Outcome.Stale();
             if (rules.isReserved(to)) return new Outcome.Failed(Obstacle.Reason.IMPOSSIBLE_NAME.alone());
-            if (Companions.holdsPath(source)) return new Outcome.Failed(Obstacle.Reason.OPEN.alone());
+            if (WorkFiles.holdsPath(source)) return new Outcome.Failed(Obstacle.Reason.OPEN.alone());
             // Between two disks, a move would be a copy.
             if (!FileInspector.current().isSameDisk(source.resolveSibling(""), target.resolveSibling("")))
                 return new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.with("it lies on another disk"));

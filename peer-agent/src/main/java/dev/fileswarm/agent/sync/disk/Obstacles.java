@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
 /** Turns what a disk says about a path into an {@link Obstacle}. */
 @NullMarked
 public final class Obstacles {
+    /** Begins the detail of a path that cannot be judged, because an ignore file above it cannot be used. */
+    public static final String UNUSABLE_RULES = "cannot use ";
+
     private Obstacles() {}
 
     static Obstacle unreadable(IOException failure) {

@@ -34,6 +34,15 @@ public record Local(
         return blocked(Obstacle.Reason.UNREAD.alone(), false, identity);
     }
 
+    /** The same path as an ignored one. It keeps its first identity, so that writing to it does not change the table. */
+    public Local ignored(Obstacle cause, boolean isNowFolder, FileIdentity now) {
+        return cause.equals(obstacle) && isFolder == isNowFolder ? this : blocked(cause, isNowFolder, now);
+    }
+
+    public boolean isListed() {
+        return Obstacle.LISTED.equals(obstacle);
+    }
+
     /** Files that come and go in a folder do not change the folder. */
     private static FileIdentity lasting(FileIdentity identity, boolean isFolder) {
         return isFolder ? new FileIdentity(-1, 0, 0, identity.inode()) : identity;

@@ -9,6 +9,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Obstacle(Reason reason, String detail) {
+    /** A line of an ignore file names the path, or a folder above it. Unlike the built-in rules, that applies to a synced path too. */
+    public static final Obstacle LISTED = Reason.IGNORED.with("listed");
+
+    /** A {@code .gitignore} names a new path, and no user has said yet whether those files apply. */
+    public static final Obstacle UNANSWERED = Reason.IGNORED.with("unanswered");
+
     /** The table stores the names. */
     public enum Reason {
         /** The rules leave it out. */

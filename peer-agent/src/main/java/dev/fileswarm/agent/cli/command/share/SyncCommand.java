@@ -114,10 +114,10 @@ public final class SyncCommand extends Command {
     @Mixin
     PathPatterns patterns = new PathPatterns();
 
-    @Option(names = "--gitignore", description = "For a new folder: leave out what its .gitignore files list.")
+    @Option(names = "--gitignore", description = "Leave out what .gitignore files list, now and later.")
     boolean usesGitignore;
 
-    @Option(names = "--no-gitignore", description = "For a new folder: sync those files too.")
+    @Option(names = "--no-gitignore", description = "Sync those files too.")
     boolean ignoresGitignore;
 
     @Option(

@@ -46,7 +46,8 @@ final class CachedFolder {
         for (int number = 0; number < sorted.size(); number++) {
             String name = Objects.requireNonNull(sorted.next());
             nameOffsets[number + 1] = text.append(name).length();
-            hasIgnoreFile |= name.equalsIgnoreCase(ScanOptions.IGNORE_FILE) || name.equalsIgnoreCase(ScanOptions.GITIGNORE);
+            hasIgnoreFile |=
+                    name.equalsIgnoreCase(ScanOptions.IGNORE_FILE) || name.equalsIgnoreCase(ScanOptions.GITIGNORE);
         }
         this.names = text.toString();
         if (former != null && former.hasEvents && former.status.isSameFile(status)) copyStatuses(former);

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import java.nio.file.LinkOption;
-import java.util.function.Function;
-import java.nio.charset.StandardCharsets;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.ConflictNames;
@@ -12,13 +9,16 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,10 +65,16 @@ final class Exclusions {
 
     /** @param usesGitignore whether {@code .gitignore} files apply where no ignore file has an {@link GitignoreAnswer answer} */
     Exclusions(ScanOptions options, boolean usesGitignore) {
-        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")), List.of(), usesGitignore, /* isIgnored= */ false);
+        this(
+                options,
+                List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")),
+                List.of(),
+                usesGitignore,
+                /* isIgnored= */ false);
     }
 
-    private Exclusions(ScanOptions options, List<Rule> rules, List<Rule> gitRules, boolean usesGitignore, boolean isIgnored) {
+    private Exclusions(
+            ScanOptions options, List<Rule> rules, List<Rule> gitRules, boolean usesGitignore, boolean isIgnored) {
         this.isIgnored = isIgnored;
         this.options = options;
         this.rules = rules;
@@ -80,7 +86,10 @@ final class Exclusions {
     Exclusions inside(Path folder, int depth) throws ScanException {
         Exclusions own = withOwnFileOf(folder, depth);
         return own.usesGitignore
-                ? own.reading(folder.resolve(ScanOptions.GITIGNORE), Exclusions::decodeAsGit, text -> own.withGitignore(text, depth))
+                ? own.reading(
+                        folder.resolve(ScanOptions.GITIGNORE),
+                        Exclusions::decodeAsGit,
+                        text -> own.withGitignore(text, depth))
                 : own;
     }
 
@@ -105,9 +114,11 @@ final class Exclusions {
         if (reason.isPresent()) throw ScanException.invalidIgnoreFile(file, reason.get());
     }
 
-    private Exclusions reading(Path file, Function<byte[], String> decoder, Function<String, Exclusions> adding) throws ScanException {
+    private Exclusions reading(Path file, Function<byte[], String> decoder, Function<String, Exclusions> adding)
+            throws ScanException {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) return this;
-        if (!Files.isRegularFile(file)) throw ScanException.invalidIgnoreFile(file, "it is neither a file nor a link to one");
+        if (!Files.isRegularFile(file))
+            throw ScanException.invalidIgnoreFile(file, "it is neither a file nor a link to one");
         try {
             if (Files.size(file) > MAX_IGNORE_BYTES) throw ScanException.largeIgnoreFile(file);
             String text = decoder.apply(SavedText.read(Files.newInputStream(file), MAX_IGNORE_BYTES));
@@ -129,13 +140,15 @@ final class Exclusions {
 
     /** Git compares bytes, so a comment in another encoding does no harm. A NUL is still refused. */
     private static String decodeAsGit(byte[] bytes) {
-        return SavedText.decode(new SavedText(bytes, StandardCharsets.UTF_8).lenient().getBytes(StandardCharsets.UTF_8));
+        return SavedText.decode(
+                new SavedText(bytes, StandardCharsets.UTF_8).lenient().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Git reads {@code data\raw} as {@code dataraw}, and two lines with a carriage return between them as one. Either would publish what the user means to leave out. */
     private static void refuseMisreading(String line) {
         if (INNER_RETURN.matcher(line).find())
-            throw new IllegalArgumentException("the line " + TreePaths.quote(line) + " has a carriage return; save the file with one kind of line ending");
+            throw new IllegalArgumentException("the line " + TreePaths.quote(line)
+                    + " has a carriage return; save the file with one kind of line ending");
         if (!line.startsWith("#")
                 && ESCAPED_LETTER.matcher(line.replace("\\\\", "/")).find())
             throw new IllegalArgumentException(
@@ -161,7 +174,8 @@ final class Exclusions {
     Exclusions withIgnoreFile(String text, int depth) {
         List<Rule> extended = new ArrayList<>(rules);
         extended.add(1, new Rule(GlobList.ofIgnoreFile(text), depth, LeftOutReason.IGNORED, text));
-        return new Exclusions(options, extended, gitRules, GitignoreAnswer.in(text).orElse(usesGitignore), isIgnored);
+        return new Exclusions(
+                options, extended, gitRules, GitignoreAnswer.in(text).orElse(usesGitignore), isIgnored);
     }
 
     private Exclusions withGitignore(String text, int depth) {
@@ -233,7 +247,8 @@ final class Exclusions {
         if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
             return Optional.of(LeftOutReason.OWN_FILE);
         if (isIgnored) return Optional.of(LeftOutReason.IGNORED);
-        if (!isFolder && options.skipsEditorFiles() && WorkFiles.isLog(location)) return Optional.of(LeftOutReason.DATABASE_LOG);
+        if (!isFolder && options.skipsEditorFiles() && WorkFiles.isLog(location))
+            return Optional.of(LeftOutReason.DATABASE_LOG);
         for (Rule rule : rules) {
             GlobList.Match match = rule.match(names, isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());

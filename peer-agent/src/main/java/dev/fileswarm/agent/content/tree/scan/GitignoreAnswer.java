@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.nio.file.Files;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The line of a {@code .fileswarmignore} that says whether the {@code .gitignore} files in its folder and below it apply. It travels with
  * the folder, so one answer holds on every machine, and for every project that comes later.
@@ -18,13 +19,19 @@ public final class GitignoreAnswer {
 
     /** The last answer in the text of an ignore file. */
     static Optional<Boolean> in(String text) {
-        return LINE.matcher(text).results().reduce((_, last) -> last).map(line -> line.group(1).equalsIgnoreCase("yes"));
+        return LINE.matcher(text)
+                .results()
+                .reduce((_, last) -> last)
+                .map(line -> line.group(1).equalsIgnoreCase("yes"));
     }
 
     /** Gives the ignore file of a folder this answer, and keeps its other lines. */
     public static void record(Path folder, boolean usesGitignore) throws IOException {
         Path file = folder.resolve(ScanOptions.IGNORE_FILE);
-        String text = new Exclusions(ScanOptions.DEFAULT).withOwnFileOf(folder, 0).ignoreFileAt(0).orElse("");
+        String text = new Exclusions(ScanOptions.DEFAULT)
+                .withOwnFileOf(folder, 0)
+                .ignoreFileAt(0)
+                .orElse("");
         if (in(text).equals(Optional.of(usesGitignore))) return;
         String line = "#gitignore: " + (usesGitignore ? "yes" : "no");
         String ending = text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,26 +15,21 @@ public final class IgnoreRules {
     private static final int MAX_FOLDERS = 10_000;
 
     private final Path root;
-    private final Exclusions top;
-    private final Map<String, Exclusions> byFolder = new ConcurrentHashMap<>();
+    private final ByFolder actual;
+
+    /** The rules that the folder would have if its user said yes to {@code .gitignore} files. An answer that it has still holds. */
+    private final ByFolder withGitignore;
 
     public IgnoreRules(Path root, ScanOptions options) {
-        this(root, new Exclusions(options));
-    }
-
-    private IgnoreRules(Path root, Exclusions top) {
         this.root = root;
-        this.top = top;
-    }
-
-    /** The rules that a folder would have if its user said yes to {@code .gitignore} files. An answer that it has still holds. */
-    public static IgnoreRules withGitignore(Path root, ScanOptions options) {
-        return new IgnoreRules(root, new Exclusions(options, /* usesGitignore= */ true));
+        this.actual = new ByFolder(new Exclusions(options));
+        this.withGitignore = new ByFolder(new Exclusions(options, /* usesGitignore= */ true));
     }
 
     /** Call this when an ignore file or a folder may have changed. */
     public void forget() {
-        byFolder.clear();
+        actual.known.clear();
+        withGitignore.known.clear();
     }
 
     /**
@@ -44,7 +38,7 @@ public final class IgnoreRules {
      * @throws ScanException if an ignore file above it cannot be used
      */
     public Optional<LeftOutReason> reasonIfNew(String path, boolean isFolder) throws ScanException {
-        Exclusions rules = inside(TreePaths.parent(path));
+        Exclusions rules = actual.inside(TreePaths.parent(path));
         List<String> names = namesOf(path);
         return rules.reasonFor(PathNames.current().locate(root, path), names, isFolder)
                 .or(() -> Optional.of(LeftOutReason.DESKTOP_FILE).filter(_ -> !isFolder && rules.isDesktopFile(names)));
@@ -52,24 +46,39 @@ public final class IgnoreRules {
 
     /** Whether a line of an ignore file names a path, or a folder above it. The path need not exist. Throws as {@link #reasonIfNew}. */
     public boolean lists(String path, boolean isFolder) throws ScanException {
-        return inside(TreePaths.parent(path)).lists(namesOf(path), isFolder);
+        return actual.inside(TreePaths.parent(path)).lists(namesOf(path), isFolder);
+    }
+
+    /** Whether a {@code .gitignore} names a path that is not left out, while there is no {@link GitignoreAnswer}. Throws likewise. */
+    public boolean awaitsAnswer(String path, boolean isFolder) throws ScanException {
+        return withGitignore.inside(TreePaths.parent(path)).lists(namesOf(path), isFolder);
     }
 
     /** Whether no version may have this path, since it belongs to version control or to Fileswarm itself. */
     public boolean isReserved(String path) {
-        return top.isReserved(PathNames.current().locate(root, path), TreePaths.name(path));
+        return actual.top.isReserved(PathNames.current().locate(root, path), TreePaths.name(path));
     }
 
-    private Exclusions inside(String folder) throws ScanException {
-        Exclusions known = byFolder.get(folder);
-        if (known != null) return known;
-        List<String> names = namesOf(folder);
-        Path location = folder.isEmpty() ? root : PathNames.current().locate(root, folder);
-        Exclusions outer = folder.isEmpty() ? top : inside(TreePaths.parent(folder)).entering(names);
-        Exclusions rules = outer.isIgnored() ? outer : outer.insideOnceFinished(location, names.size());
-        if (byFolder.size() == MAX_FOLDERS) byFolder.clear();
-        byFolder.put(folder, rules);
-        return rules;
+    private final class ByFolder {
+        private final Exclusions top;
+        private final Map<String, Exclusions> known = new ConcurrentHashMap<>();
+
+        ByFolder(Exclusions top) {
+            this.top = top;
+        }
+
+        Exclusions inside(String folder) throws ScanException {
+            Exclusions rules = known.get(folder);
+            if (rules != null) return rules;
+            List<String> names = namesOf(folder);
+            Path location = folder.isEmpty() ? root : PathNames.current().locate(root, folder);
+            Exclusions outer =
+                    folder.isEmpty() ? top : inside(TreePaths.parent(folder)).entering(names);
+            rules = outer.isIgnored() ? outer : outer.insideOnceFinished(location, names.size());
+            if (known.size() >= MAX_FOLDERS) known.clear();
+            known.put(folder, rules);
+            return rules;
+        }
     }
 
     private static List<String> namesOf(String path) {

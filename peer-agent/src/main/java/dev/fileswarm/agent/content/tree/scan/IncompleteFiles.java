@@ -4,7 +4,6 @@ import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,18 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import java.util.Optional;
-import java.nio.file.Files;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
-import org.jspecify.annotations.NullMarked;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.io.InputStream;
-import java.util.HexFormat;
-import java.util.regex.Matcher;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Knows the files that editors and SQLite keep beside the file that they work on. Watches and syncs leave them out, because they belong to
  * one machine's copy. Some of them show that a file is in use although no process has it open.
@@ -24,18 +25,19 @@ public final class WorkFiles {
     /** macOS saves a document through a file or a folder of such a name. */
     private static final String SAFE_SAVE = ".+\\.sb-\\p{XDigit}{8}-\\p{Alnum}{6}";
 
-    private static final Pattern FILE = Pattern.compile(String.join(
-            "|",
-            "\\..+\\.(?:sw[a-px]|swpx|kate-swp)|.+~", // Vim, Kate
-            "\\.#.+|#.+#", // Emacs
-            "\\.~lock\\..+#|lu\\d\\w+\\.tmp", // LibreOffice
-            "~\\$.+|(?:~WR[A-Z].+|(?:ppt|mso)[0-9A-F]{1,4}|[0-9A-F]{8}|.+~RF\\p{XDigit}+)\\.(?:tmp|TMP)", // Microsoft Office
-            "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___", // GNOME, JetBrains
-            ".+-mj[0-9A-F]{6}9[0-9A-F]{2}", // SQLite's journal of several databases
-            SAFE_SAVE));
+    private static final Pattern FILE =
+            Pattern.compile(String.join(
+                    "|",
+                    "\\..+\\.(?:sw[a-px]|swpx|kate-swp)|.+~", // Vim, Kate
+                    "\\.#.+|#.+#", // Emacs
+                    "\\.~lock\\..+#|lu\\d\\w+\\.tmp", // LibreOffice
+                    "~\\$.+|(?:~WR[A-Z].+|(?:ppt|mso)[0-9A-F]{1,4}|[0-9A-F]{8}|.+~RF\\p{XDigit}+)\\.(?:tmp|TMP)", // Microsoft Office
+                    "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___", // GNOME, JetBrains
+                    ".+-mj[0-9A-F]{6}9[0-9A-F]{2}", // SQLite's journal of several databases
+                    SAFE_SAVE));
 
-    private static final Pattern FOLDER = Pattern.compile(
-            "\\.ipynb_checkpoints|\\.TemporaryItems|\\(A Document Being Saved By .+\\)|" + SAFE_SAVE);
+    private static final Pattern FOLDER =
+            Pattern.compile("\\.ipynb_checkpoints|\\.TemporaryItems|\\(A Document Being Saved By .+\\)|" + SAFE_SAVE);
 
     private static final Pattern EXCEL_DRAFT = Pattern.compile("[0-9A-F]{8}");
     private static final Pattern WORKBOOK_START = Pattern.compile("(504b0304|d0cf11e0).*");
@@ -78,10 +80,12 @@ public final class WorkFiles {
         String name = String.valueOf(file.getFileName());
         if (Files.exists(file.resolveSibling(".~lock." + name + "#"))) return true;
         Matcher word = WORD_DOCUMENT.matcher(name);
-        if (!word.matches()) return OFFICE_DOCUMENT.matcher(name).matches() && Files.exists(file.resolveSibling("~$" + name));
+        if (!word.matches())
+            return OFFICE_DOCUMENT.matcher(name).matches() && Files.exists(file.resolveSibling("~$" + name));
         // Word drops up to two characters, so that the stem does not grow beyond eight.
         int dropped = Math.clamp(word.group(1).length() - 6, 0, 2);
-        return !Character.isLowSurrogate(name.charAt(dropped)) && Files.exists(file.resolveSibling("~$" + name.substring(dropped)));
+        return !Character.isLowSurrogate(name.charAt(dropped))
+                && Files.exists(file.resolveSibling("~$" + name.substring(dropped)));
     }
 
     /** Whether a program would come back to the path of this file, so that it must be neither replaced nor renamed. */
@@ -96,21 +100,22 @@ public final class WorkFiles {
         return beginsAs(file, LOG_START) || isDatabase(databaseOf(file));
     }
 
-    /** The path of the database that a log belongs to. */
-    public static Path databaseOf(Path log) {
+    private static Path databaseOf(Path log) {
         String name = String.valueOf(log.getFileName());
         return log.resolveSibling(name.substring(0, name.lastIndexOf('-')));
     }
 
     /** Whether this is a database whose state is partly in its log. SQLite would apply the log to any other version too. */
     public static boolean hasPendingLog(Path file) {
-        for (String suffix : LOG_SUFFIXES) {
-            Path log = file.resolveSibling(file.getFileName() + suffix);
-            // A journal that stays between transactions begins with zeros.
-            if (log.toFile().length() > 0 && startOf(log).filter(start -> !start.startsWith("00")).isPresent())
-                return isDatabase(file);
-        }
-        return false;
+        return LOG_SUFFIXES.stream().anyMatch(suffix -> isPendingLog(file.resolveSibling(file.getFileName() + suffix)));
+    }
+
+    /** Whether this is such a log. A journal that stays between transactions begins with zeros. */
+    public static boolean isPendingLog(Path log) {
+        return LOG_SUFFIXES.stream().anyMatch(log.toString()::endsWith)
+                && log.toFile().length() > 0
+                && startOf(log).filter(start -> !start.startsWith("00")).isPresent()
+                && isDatabase(databaseOf(log));
     }
 
     private static boolean isDatabase(Path file) {

@@ -2,23 +2,22 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Random;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Collectors;
-import dev.fileswarm.agent.platform.Needs;
-import dev.fileswarm.agent.platform.Ability;
-import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.Seeds;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the rules with {@code git check-ignore}. */
@@ -29,8 +28,39 @@ class GitVerdictTest {
 
     /** Git reads two stars in the middle of a name differently from release to release, so they stand alone. */
     private static final List<String> PIECES = List.of(
-            "a", "a", "b", "b", ".", "c", " ", "\\ ", "\\#", "#", "!", "\\!", "?", "-", "\r", "\\", "[", "]", "[ab]", "[!a]",
-            "[^/]", "[a/]", "[a-c]", "[c-a]", "[]-]", "[\r]", "[[:digit:]]", "[[:a]", "[[:no:]]", "\\[a]", "\\*", "\\/", "a*",
+            "a",
+            "a",
+            "b",
+            "b",
+            ".",
+            "c",
+            " ",
+            "\\ ",
+            "\\#",
+            "#",
+            "!",
+            "\\!",
+            "?",
+            "-",
+            "\r",
+            "\\",
+            "[",
+            "]",
+            "[ab]",
+            "[!a]",
+            "[^/]",
+            "[a/]",
+            "[a-c]",
+            "[c-a]",
+            "[]-]",
+            "[\r]",
+            "[[:digit:]]",
+            "[[:a]",
+            "[[:no:]]",
+            "\\[a]",
+            "\\*",
+            "\\/",
+            "a*",
             "?*");
 
     @TempDir
@@ -106,9 +136,26 @@ class GitVerdictTest {
         write(".gitignore", lines);
         write(".fileswarmignore", name.equals(".gitignore") ? "#gitignore: yes\n" : lines);
         for (String path : List.of(
-                "Icon\r", "Icon", "Thumb\r", "Thumb", "#a#", ".#a", "x/Out/a", "out", "a.pyc", "a$py.class", "_a.sap",
-                "x/packs/a", "x/packs/keep/a", "logs/a.txt", "logs/x/a.txt", "Saved Files/a", "a.tmp", " indented",
-                "indented", "data/a")) write(path, "");
+                "Icon\r",
+                "Icon",
+                "Thumb\r",
+                "Thumb",
+                "#a#",
+                ".#a",
+                "x/Out/a",
+                "out",
+                "a.pyc",
+                "a$py.class",
+                "_a.sap",
+                "x/packs/a",
+                "x/packs/keep/a",
+                "logs/a.txt",
+                "logs/x/a.txt",
+                "Saved Files/a",
+                "a.tmp",
+                " indented",
+                "indented",
+                "data/a")) write(path, "");
 
         assertVerdictsOfGit();
     }
@@ -147,7 +194,8 @@ class GitVerdictTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         git.command().addAll(List.of(arguments));
         git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-        if (Files.exists(root.resolve(".git/paths"))) git.redirectInput(root.resolve(".git/paths").toFile());
+        if (Files.exists(root.resolve(".git/paths")))
+            git.redirectInput(root.resolve(".git/paths").toFile());
         Process process = git.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();

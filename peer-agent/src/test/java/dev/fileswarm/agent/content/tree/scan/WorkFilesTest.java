@@ -2,15 +2,15 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.HexFormat;
-import java.nio.file.Files;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Path;
 import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that programs keep beside a document, as a watch and a sync see them. */
 class WorkFilesTest {
@@ -103,7 +103,9 @@ class WorkFilesTest {
         Files.createDirectory(root.resolve(name));
 
         assertThat(isLeftOut(name)).isTrue();
-        assertThat(ScanOptions.DEFAULT.leavesOut(root, root.resolve(name))).as("a push").isFalse();
+        assertThat(ScanOptions.DEFAULT.leavesOut(root, root.resolve(name)))
+                .as("a push")
+                .isFalse();
     }
 
     @Test
