@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import shutil
 import subprocess
 import tempfile
 import time
@@ -53,7 +54,8 @@ def at_once(work: Callable[[int], float], hosts: range) -> float:
 
 
 def require_same(source: Path, copy: Path) -> None:
-    if subprocess.run(["diff", "-rq", "--no-dereference", source, copy], check=False).returncode:
+    diff = ["diff", "-rq", "--no-dereference", "--exclude=.fileswarm-sync*"]
+    if subprocess.run([*diff, source, copy], check=False).returncode:
         fail(f"{copy} differs from {source}")
 
 
@@ -63,6 +65,20 @@ def small_tree(tree: Path, files: int) -> Path:
         parent = tree / f"{number // 1200}" / f"{number // 30}"
         parent.mkdir(parents=True, exist_ok=True)
         (parent / f"file-{number}.txt").write_text(os.urandom(100 + number * 997 % 2900).hex())
+    return tree
+
+
+def real_tree(tree: Path, original: Path) -> Path:
+    """Copies a folder without the paths that Fileswarm would not take, so that all tools copy the same files."""
+
+    def left_out(_: str, names: list[str]) -> set[str]:
+        one_of_each_spelling = {name.casefold(): name for name in sorted(names)}.values()
+        return set(names) - set(one_of_each_spelling) | {"__pycache__"}
+
+    shutil.copytree(original, tree, symlinks=True, ignore=left_out)
+    for link in [path for path in tree.rglob("*") if path.is_symlink()]:
+        if link.readlink().is_absolute() or not Path(os.path.realpath(link)).is_relative_to(tree.resolve()):
+            link.unlink()
     return tree
 
 
