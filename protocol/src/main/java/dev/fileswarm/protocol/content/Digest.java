@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class Digest implements Comparable<Digest> {
     public static final int BYTES = 32;
 
+    private static final MessageDigest UNUSED_SHA_256 = findSha256();
+
     static final int DIGITS = 2 * BYTES;
 
     private static final HexFormat HEX = HexFormat.of();
@@ -70,8 +72,16 @@ public final class Digest implements Comparable<Digest> {
         return new Digest(newSha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Returns the JDK's SHA-256, for one thread. */
+    /** Returns the JDK's SHA-256, for one thread. A clone costs a fraction of the search among the providers. */
     public static MessageDigest newSha256() {
+        try {
+            return (MessageDigest) UNUSED_SHA_256.clone();
+        } catch (CloneNotSupportedException e) {
+            return findSha256();
+        }
+    }
+
+    private static MessageDigest findSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

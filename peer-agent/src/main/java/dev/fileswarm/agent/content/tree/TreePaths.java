@@ -49,6 +49,8 @@ public final class TreePaths {
 
     /** Whether a path is neither too long nor too deep for a tree. */
     public static boolean isWithinLimits(String path) {
+        // A character takes at most three bytes, and each level at least two characters.
+        if (3 * path.length() <= TreeLimits.MAX_NAME_BYTES && path.length() < 2 * TreeLimits.MAX_DEPTH) return true;
         return path.getBytes(StandardCharsets.UTF_8).length <= TreeLimits.MAX_PATH_BYTES
                 && name(path).getBytes(StandardCharsets.UTF_8).length <= TreeLimits.MAX_NAME_BYTES
                 && path.chars().filter(character -> character == '/').count() < TreeLimits.MAX_DEPTH;

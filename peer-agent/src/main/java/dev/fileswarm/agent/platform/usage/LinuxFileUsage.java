@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.platform.usage;
 
+import dev.fileswarm.agent.platform.files.FileStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,11 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code /proc}. Descriptors and mappings are searched separately, since most callers need only one kind. {@link Leases} finds the
- * writers that {@code /proc} does not show.
+ * Asks {@link Leases} first, and reads {@code /proc} unless a lease shows that the file has no writer. Descriptors and mappings are searched
+ * separately, since most callers need only one kind. A refused lease also finds the writers that {@code /proc} does not show.
  */
 final class LinuxFileUsage implements FileUsage {
     private static final Path OWN_DESCRIPTORS = Path.of("/proc/self/fd");
+
+    /** As in makedev(3). */
+    private static final long MAJOR_BITS = 0xffff_f000_000f_ff00L;
 
     /** A chroot may lack it. */
     static final boolean HAS_PROC = Files.isDirectory(OWN_DESCRIPTORS);
@@ -32,6 +36,8 @@ final class LinuxFileUsage implements FileUsage {
     /** The files about which the kernel has told nothing. */
     private final Set<Path> unleased = new HashSet<>();
 
+    private @Nullable Path lastLeased;
+    private Answer lastAnswer = Answer.UNKNOWN;
     private boolean hasDescriptors;
     private @Nullable MappedFiles mappings;
 
@@ -71,10 +77,24 @@ final class LinuxFileUsage implements FileUsage {
     @Override
     public Answer isMappedForWriting(Path file) {
         try {
+            if (mappings == null && isOnBlockDevice(file) && askKernel(file) == Answer.NO) return Answer.NO;
             return Answer.of(mappings().contains(file));
         } catch (IOException gone) {
             return Answer.NO;
         }
+    }
+
+    /** A stacked file system, such as overlayfs, maps the file beneath it, which a lease does not see. Its device has the major number 0. */
+    private static boolean isOnBlockDevice(Path file) throws IOException {
+        return (FileStatus.of(file).device() & MAJOR_BITS) != 0;
+    }
+
+    /** Most callers ask two questions about each file, which one lease answers. */
+    private Answer askKernel(Path file) {
+        if (!file.equals(lastLeased)) lastAnswer = Leases.hasWriter(file);
+        lastLeased = file;
+        if (lastAnswer == Answer.UNKNOWN) unleased.add(file);
+        return lastAnswer;
     }
 
     @Override
@@ -84,21 +104,20 @@ final class LinuxFileUsage implements FileUsage {
 
     @Override
     public Answer isOpenForWriting(Path file) {
-        return Answer.of(isWrittenAs(file.getFileName(), file) || hasHiddenWriter(file));
+        return Answer.of(
+                askKernel(file) != Answer.NO && (isWrittenAs(file.getFileName(), file) || hasHiddenWriter(file)));
     }
 
     @Override
     public Answer isOpenForWriting(Path file, Path formerPath) {
-        return isWrittenAs(Path.of(formerPath.getFileName() + " (deleted)"), file)
+        return askKernel(file) != Answer.NO && isWrittenAs(Path.of(formerPath.getFileName() + " (deleted)"), file)
                 ? Answer.YES
                 : isOpenForWriting(file);
     }
 
     /** A lease also counts this process and all mappings. The second one is for a descriptor that this process has closed meanwhile. */
     private boolean hasHiddenWriter(Path file) {
-        Answer ofKernel = Leases.hasWriter(file);
-        if (ofKernel == Answer.UNKNOWN) unleased.add(file);
-        return ofKernel == Answer.YES
+        return askKernel(file) == Answer.YES
                 && isMappedForWriting(file) == Answer.NO
                 && list(OWN_DESCRIPTORS).stream().noneMatch(descriptor -> writes(descriptor, file))
                 && Leases.provesWriter(file);

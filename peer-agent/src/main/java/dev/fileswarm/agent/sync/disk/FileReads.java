@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.HashedFile;
 import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
@@ -24,9 +25,11 @@ import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,11 +40,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -55,6 +55,9 @@ public final class FileReads implements AutoCloseable {
     private static final String CHANGING = "it keeps changing";
     private static final int MAX_BATCH = 1_000;
     private static final int MIN_PARALLEL_FILES = 32;
+
+    /** Such a file is read once, for its hash, its review and its copy. A batch holds all of its own in memory. */
+    private static final int MAX_HELD_BYTES = 16 << 10;
 
     /** Gets each result, on any thread. */
     public interface Listener {
@@ -99,6 +102,24 @@ public final class FileReads implements AutoCloseable {
         return small.isBusy();
     }
 
+    /** The reading of one file. */
+    private final class Job {
+        final PathRow row;
+        final Path file;
+        Local result = Local.UNSEEN;
+        byte @Nullable [] bytes;
+
+        Job(PathRow row) {
+            this.row = row;
+            this.file = PathNames.current().locate(parts.root, row.path());
+        }
+
+        FileBytes source() {
+            byte[] held = bytes;
+            return held == null ? FileBytes.of(file) : (into, offset) -> into.put(held, (int) offset, into.remaining());
+        }
+    }
+
     private final class Lane {
         private final int maxBatch;
         private final Thread thread =
@@ -108,14 +129,17 @@ public final class FileReads implements AutoCloseable {
         private final SequencedMap<String, PathRow> queue = new LinkedHashMap<>();
 
         @GuardedBy("this")
-        private Set<PathRow> running = Set.of();
+        private final Map<String, PathRow> running = new HashMap<>();
+
+        private SyncCache.@Nullable Import imported;
+        private long importedNanos;
 
         Lane(int maxBatch) {
             this.maxBatch = maxBatch;
         }
 
         synchronized void add(PathRow row) {
-            if (!running.contains(row)) queue.put(row.path(), row);
+            if (!row.equals(running.get(row.path()))) queue.put(row.path(), row);
             notifyAll();
         }
 
@@ -123,53 +147,60 @@ public final class FileReads implements AutoCloseable {
             return !queue.isEmpty() || !running.isEmpty();
         }
 
-        private synchronized List<PathRow> take() throws InterruptedException {
+        private synchronized List<Job> take() throws InterruptedException {
             while (queue.isEmpty()) wait();
-            List<PathRow> batch = new ArrayList<>();
-            while (batch.size() < maxBatch && !queue.isEmpty())
-                batch.add(queue.pollFirstEntry().getValue());
-            running = Set.copyOf(batch);
+            List<Job> batch = new ArrayList<>();
+            while (batch.size() < maxBatch && !queue.isEmpty()) {
+                PathRow row = queue.pollFirstEntry().getValue();
+                running.put(row.path(), row);
+                batch.add(new Job(row));
+            }
             return batch;
         }
 
         private void run() throws InterruptedException {
             while (true) {
-                Map<PathRow, Local> results = Map.of();
+                List<Job> done = List.of();
                 try {
-                    results = read(take(), this);
+                    done = read(take(), this);
                 } finally {
                     synchronized (this) {
-                        running = Set.of();
-                        results.forEach(listener::hashed);
+                        running.clear();
+                        done.forEach(job -> listener.hashed(job.row, job.result));
                     }
                 }
             }
         }
+
+        /** Large batches that follow each other within a minute are one import. */
+        SyncCache.Import currentImport() {
+            if (imported == null || System.nanoTime() - importedNanos > parts.timing.minuteNanos())
+                imported = parts.cache.beginImport();
+            importedNanos = System.nanoTime();
+            return imported;
+        }
     }
 
-    private Map<PathRow, Local> read(List<PathRow> rows, Lane lane) throws InterruptedException {
+    private List<Job> read(List<Job> jobs, Lane lane) throws InterruptedException {
         IncompleteFiles incomplete = new IncompleteFiles();
-        incomplete.expect(rows.stream().map(this::locate));
-        Map<PathRow, Local> unordered = new ConcurrentHashMap<>();
-        forEach(rows, row -> unordered.put(row, tryRead(row, incomplete, lane)));
-        Map<PathRow, Local> results = new LinkedHashMap<>();
-        for (PathRow row : rows) results.put(row, Objects.requireNonNull(unordered.get(row)));
-        if (!parts.isWriter.getAsBoolean()) return results;
-
-        keepBackPrivateFiles(results);
-        cacheAll(results);
-        return results;
+        incomplete.expect(jobs.stream().map(job -> job.file));
+        forEach(jobs, job -> job.result = tryRead(job, incomplete, lane));
+        if (!parts.isWriter.getAsBoolean()) return jobs;
+        keepBackPrivateFiles(jobs);
+        cacheAll(jobs, jobs.size() < MIN_PARALLEL_FILES ? null : lane.currentImport());
+        return jobs;
     }
 
     /** One thread tries all equal files, since the first of them may have changed by now. */
-    private void cacheAll(Map<PathRow, Local> results) throws InterruptedException {
+    private void cacheAll(List<Job> jobs, SyncCache.@Nullable Import imported) throws InterruptedException {
         Map<ContentId, List<Runnable>> copies = new LinkedHashMap<>();
-        results.forEach((row, result) -> {
-            if (!(result.entry() instanceof PathEntry.File file) || row.isGuarded()) return;
-            Runnable copy =
-                    () -> parts.cache.keep(file.content(), FileBytes.of(locate(row)), /* isOwn= */ isNews(row, file));
-            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(copy);
-        });
+        for (Job job : jobs) {
+            if (!(job.result.entry() instanceof PathEntry.File file) || job.row.isGuarded()) continue;
+            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(() -> {
+                if (imported != null && !job.row.isTracked()) imported.keep(file.content(), job.source());
+                else parts.cache.keep(file.content(), job.source(), /* isOwn= */ isNews(job.row, file));
+            });
+        }
         forEach(copies.values(), equal -> equal.forEach(Runnable::run));
     }
 
@@ -198,19 +229,20 @@ public final class FileReads implements AutoCloseable {
         }
     }
 
-    private Local tryRead(PathRow row, IncompleteFiles incomplete, Lane lane) throws InterruptedException {
+    private Local tryRead(Job job, IncompleteFiles incomplete, Lane lane) throws InterruptedException {
         try {
-            return read(row, incomplete, lane);
+            return read(job, incomplete, lane);
         } catch (IOException e) {
             if (Thread.interrupted()) throw new InterruptedException("the sync has ended");
             return e instanceof NoSuchFileException
                     ? Local.UNSEEN
-                    : blocked(Obstacles.unreadable(e), row.disk().identity());
+                    : blocked(Obstacles.unreadable(e), job.row.disk().identity());
         }
     }
 
-    private Local read(PathRow row, IncompleteFiles incomplete, Lane lane) throws IOException, InterruptedException {
-        Path file = locate(row);
+    private Local read(Job job, IncompleteFiles incomplete, Lane lane) throws IOException, InterruptedException {
+        PathRow row = job.row;
+        Path file = job.file;
         FileStatus status = FileStatus.of(file, LinkOption.NOFOLLOW_LINKS);
         FileIdentity identity = status.identity();
         if (status.kind() != FileStatus.Kind.FILE) return Local.UNSEEN;
@@ -225,9 +257,9 @@ public final class FileReads implements AutoCloseable {
         if (isLarge(identity) && lane.equals(small)) return Local.unread(identity);
         TimestampGuard guard = new TimestampGuard();
         guard.note(identity);
-        Thread.sleep(guard.delay(Instant.now()));
+        TimeUnit.NANOSECONDS.sleep(guard.delay(Instant.now()).toNanos());
 
-        ContentId content = hash(file, identity);
+        ContentId content = hash(job, identity);
         if (content == null || !FileIdentity.of(file, LinkOption.NOFOLLOW_LINKS).equals(identity))
             return blocked(Obstacle.Reason.UNFINISHED.with(CHANGING), identity);
         boolean isExecutable = Ability.FILE_MODES.isAvailable()
@@ -236,7 +268,7 @@ public final class FileReads implements AutoCloseable {
         PathEntry.File entry =
                 new PathEntry.File(content, isExecutable, PathEntry.File.timeOf(identity.modifiedNanos()));
         Optional<Obstacle> objection = parts.isWriter.getAsBoolean() && isNews(row, entry)
-                ? parts.review.objectionTo(row.path(), !row.isTracked(), file, status)
+                ? parts.review.objectionTo(row.path(), !row.isTracked(), file, status, job.bytes)
                 : Optional.empty();
         return objection.map(obstacle -> blocked(obstacle, identity)).orElse(Local.of(entry, identity));
     }
@@ -254,7 +286,20 @@ public final class FileReads implements AutoCloseable {
     }
 
     /** Returns null if the file has changed meanwhile. */
-    private @Nullable ContentId hash(Path file, FileIdentity identity) throws IOException, InterruptedException {
+    private @Nullable ContentId hash(Job job, FileIdentity identity) throws IOException, InterruptedException {
+        Path file = job.file;
+        if (identity.sizeBytes() <= MAX_HELD_BYTES) {
+            byte[] bytes = new byte[(int) identity.sizeBytes()];
+            try {
+                SteadyFile.readOnce(file, ByteBuffer.wrap(bytes), 0);
+            } catch (EOFException shortened) {
+                return null;
+            }
+            job.bytes = bytes;
+            StreamHasher hasher = new StreamHasher();
+            hasher.update(bytes, 0, bytes.length);
+            return hasher.finish();
+        }
         if (!isLarge(identity)) return new StreamHasher().hash(file, LinkOption.NOFOLLOW_LINKS);
         try {
             HashedFile hashed = ContentHasher.hash(file, ChunkLayout::standard, HashProgress.NONE);
@@ -272,32 +317,27 @@ public final class FileReads implements AutoCloseable {
                         known instanceof PathEntry.File other && other.content().equals(file.content()));
     }
 
-    private void keepBackPrivateFiles(Map<PathRow, Local> results) {
+    private void keepBackPrivateFiles(List<Job> jobs) {
         Map<ContentId, String> news = new HashMap<>();
-        results.forEach((row, result) -> {
-            if (result.entry() instanceof PathEntry.File file && isNews(row, file))
-                news.putIfAbsent(file.content(), row.path());
-        });
+        for (Job job : jobs) {
+            if (job.result.entry() instanceof PathEntry.File file && isNews(job.row, file))
+                news.putIfAbsent(file.content(), job.row.path());
+        }
         Function<String, @Nullable Obstacle> objections;
         try {
             objections = parts.review.objectionsTo(news)::get;
         } catch (IOException e) {
             objections = _ -> Obstacles.unreadable(e);
         }
-        for (Map.Entry<PathRow, Local> result : results.entrySet()) {
-            String path = result.getValue().entry() instanceof PathEntry.File file ? news.get(file.content()) : null;
+        for (Job job : jobs) {
+            String path = job.result.entry() instanceof PathEntry.File file ? news.get(file.content()) : null;
             Obstacle obstacle = path == null ? null : objections.apply(path);
-            if (obstacle != null)
-                result.setValue(blocked(obstacle, result.getValue().identity()));
+            if (obstacle != null) job.result = blocked(obstacle, job.result.identity());
         }
     }
 
     private static Local blocked(Obstacle obstacle, FileIdentity identity) {
         return Local.blocked(obstacle, /* isFolder= */ false, identity);
-    }
-
-    private Path locate(PathRow row) {
-        return PathNames.current().locate(parts.root, row.path());
     }
 
     @Override

@@ -49,13 +49,19 @@ public final class PathReview {
         checks = null;
     }
 
+    Optional<Obstacle> objectionTo(String path, boolean isNew, Path location, FileStatus status) throws IOException {
+        return objectionTo(path, isNew, location, status, null);
+    }
+
     /**
      * The obstacle's detail is the word of the finding's kind.
      *
      * @param isNew whether the tag lacks the path
+     * @param bytes the whole file, if the caller has read it
      */
-    Optional<Obstacle> objectionTo(String path, boolean isNew, Path location, FileStatus status) throws IOException {
-        LikelySecrets found = LikelySecrets.in(path, location, status);
+    Optional<Obstacle> objectionTo(
+            String path, boolean isNew, Path location, FileStatus status, byte @Nullable [] bytes) throws IOException {
+        LikelySecrets found = LikelySecrets.in(path, location, status, bytes);
         Optional<Finding.Kind> ofPath =
                 isNew ? examine(path, status.kind() == FileStatus.Kind.FOLDER) : Optional.empty();
         if (found.credentials().count() + found.restricted().count() == 0 && ofPath.isEmpty()) return Optional.empty();

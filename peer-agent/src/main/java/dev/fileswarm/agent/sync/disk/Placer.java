@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sync.disk;
 
-import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.Modes;
@@ -62,7 +61,6 @@ final class Placer {
         final PathRow row;
         final @Nullable PathEntry next;
         final Path location;
-        final Expectation expected;
 
         /** The file that is to be placed. */
         @Nullable
@@ -75,8 +73,11 @@ final class Placer {
             this.row = placement.row();
             this.next = placement.next();
             this.location = disk.locate(row.path());
+        }
+
+        Expectation expected() {
             long stamp = row.disk().exists() ? Expectation.stampOf(row.disk().identity()) : Expectation.ABSENT;
-            this.expected = new Expectation(
+            return new Expectation(
                     row.path(),
                     row.path(),
                     EntryText.ofChange(row.disk().entry()),
@@ -84,6 +85,11 @@ final class Placer {
                     stamp,
                     /* isFormer= */ true,
                     /* isConflict= */ false);
+        }
+
+        /** The link that places such a file fails if the path is taken, so nothing has to look at the path before. */
+        boolean isNewFile() {
+            return next instanceof PathEntry.File && !row.disk().exists();
         }
 
         boolean displaces() {
@@ -120,7 +126,7 @@ final class Placer {
                 parts.history(), parts.root(), terms, modes.build(/* isTypical= */ false), parts.listener())) {
             Displacement displacement = replacement.displacement();
             forEach(job -> {
-                if (job.displaces()) displacement.expect(job.number, job.expected);
+                if (job.displaces()) displacement.expect(job.number, job.expected());
             });
             displacement.begin();
             Set<String> folders = new HashSet<>();
@@ -128,7 +134,7 @@ final class Placer {
                 if (disk.isInRealFolder(job.row.path(), folders)) change(job, displacement, folders);
                 else job.refusal = new Folder.Outcome.Stale();
             });
-            displacement.changedFolders().forEach(DurableFiles::syncFolder);
+            DiskSync.syncFolders(parts.root(), displacement.changedFolders(), displacement.isOnOneMount());
             replacement.settle();
         }
         List<Folder.Outcome> outcomes = new ArrayList<>();
@@ -148,7 +154,7 @@ final class Placer {
     }
 
     private void check(Job job, Modes.Builder modes) throws IOException {
-        FileStatus found = disk.statusOf(job.row.path());
+        FileStatus found = job.isNewFile() ? null : disk.statusOf(job.row.path());
         Optional<Obstacle> obstacle = disk.obstacleToPlacing(job.row.path(), job.next);
         if (obstacle.isEmpty()
                 && found != null
@@ -163,20 +169,23 @@ final class Placer {
     /** Two paths must not share an inode, so only the last one that wants a content gets the staged file itself. */
     private void prepare(Job job) throws IOException {
         if (!(job.next instanceof PathEntry.File file)) return;
-        staging.create();
         Path staged = staging.fileOf(file.content());
         boolean isShared = parts.table().wanting(file.content()).limit(2).count() > 1;
         Path source = isShared || file.content().sizeBytes() == 0 ? staging.newDraft() : staged;
         job.source = source;
-        if (file.content().sizeBytes() == 0) Files.createFile(source, PLAIN);
-        else if (isShared) Files.copy(staged, source);
-
-        int mode = FileAccess.current().permissionsOf(source);
+        if (file.content().sizeBytes() == 0) {
+            staging.create();
+            Files.createFile(source, PLAIN);
+        } else if (isShared) {
+            Files.copy(staged, source);
+        }
+        Files.setLastModifiedTime(source, timeOf(file, job.row.disk()));
+        FileStatus status = FileStatus.of(source);
+        job.identity = status.identity();
+        int mode = status.mode() & Modes.ALL;
         int wantedMode = file.isExecutable() ? mode | ((mode & READ_BITS) >> 2) : mode & ~(READ_BITS >> 2);
         if (!job.row.disk().exists()) wantedMode &= accessToFormerPath(file.content());
         if (wantedMode != mode) FileAccess.current().setPermissions(source, wantedMode);
-        Files.setLastModifiedTime(source, timeOf(file, job.row.disk()));
-        job.identity = FileIdentity.of(source);
     }
 
     /** A file that a colleague has moved may arrive as a copy. It must not get more readers than it has at the path that it leaves. */
@@ -220,6 +229,13 @@ final class Placer {
     }
 
     private void change(Job job, Displacement displacement, Set<String> folders) throws IOException {
+        if (job.isNewFile()) {
+            if (displacement.tryAdd(job.location, Objects.requireNonNull(job.source))) return;
+            if (disk.statusOf(job.row.path()) != null) {
+                job.refusal = new Folder.Outcome.Stale();
+                return;
+            }
+        }
         if (job.row.disk().isFolder()) {
             folders.remove(job.row.path());
             displacement.changed(job.location.resolveSibling(""));
@@ -231,13 +247,13 @@ final class Placer {
             }
         }
         switch (job.next) {
-            case null -> displacement.remove(job.number, job.expected);
-            case PathEntry.Folder _ -> displacement.createFolder(job.number, job.expected);
-            case PathEntry.Link _ -> displacement.write(job.number, job.expected, job.location, (_, _) -> {});
+            case null -> displacement.remove(job.number, job.expected());
+            case PathEntry.Folder _ -> displacement.createFolder(job.number, job.expected());
+            case PathEntry.Link _ -> displacement.write(job.number, job.expected(), job.location, (_, _) -> {});
             case PathEntry.File file ->
                 displacement.write(
                         job.number,
-                        job.expected,
+                        job.expected(),
                         Objects.requireNonNull(job.source),
                         (incoming, replaced) ->
                                 Permissions.inherit(incoming, replaced, file.isExecutable(), Modes.ALL));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class SyncCache {
 
     private final Path folder;
     private final DiskRoom room;
+    private final long maxBytes;
 
     /** The oldest first, each with the {@link #stampOf stamp} under which it was last found intact. */
     @GuardedBy("this")
@@ -48,6 +50,11 @@ public final class SyncCache {
     private long limitBytes;
 
     public SyncCache(Path folder, DiskRoom room) throws IOException {
+        this(folder, room, MAX_BYTES);
+    }
+
+    SyncCache(Path folder, DiskRoom room, long maxBytes) throws IOException {
+        this.maxBytes = maxBytes;
         this.folder = Files.createDirectories(folder);
         this.room = room;
         try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
@@ -64,7 +71,7 @@ public final class SyncCache {
 
     /** Adapts the limit to the free space. */
     public synchronized void measure() throws IOException {
-        limitBytes = Math.min(MAX_BYTES, usedBytes + room.spareBytes(folder) - DiskRoom.headroomBytes(folder));
+        limitBytes = Math.min(maxBytes, usedBytes + room.spareBytes(folder) - DiskRoom.headroomBytes(folder));
     }
 
     /**
@@ -82,6 +89,24 @@ public final class SyncCache {
             log.debug("cannot cache {}: {}", content.shortForm(), e.toString());
             remove(content);
         }
+    }
+
+    /** Begins the copies of a large import. */
+    public Import beginImport() {
+        return new Import();
+    }
+
+    /** Many new files of this machine. Once their copies fill the cache, further ones would only evict each other, and are not made. */
+    public final class Import {
+        private final AtomicLong offeredBytes = new AtomicLong();
+
+        public void keep(ContentId content, FileBytes bytes) {
+            SyncCache.this.keep(content, bytes, /* isOwn= */ offeredBytes.addAndGet(costOf(content)) <= limitBytes());
+        }
+    }
+
+    private synchronized long limitBytes() {
+        return limitBytes;
     }
 
     private synchronized boolean reserve(ContentId content, boolean isOwn) {

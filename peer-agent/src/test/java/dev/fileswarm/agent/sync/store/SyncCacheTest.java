@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,20 @@ class SyncCacheTest {
         Files.setLastModifiedTime(Files.writeString(copy, "TEXT"), FileTime.fromMillis(1_000));
 
         assertThat(cache.find(content)).isEmpty();
+    }
+
+    @Test
+    void an_import_evicts_older_copies_and_none_of_its_own() throws IOException {
+        SyncCache ofTwoBlocks = new SyncCache(folder.resolve("cache"), DiskRoom.withoutReserve(), 8_192);
+        SyncCache.Import imported = ofTwoBlocks.beginImport();
+        List<ContentId> contents = new ArrayList<>(List.of(content));
+
+        for (String text : List.of("one", "two", "three")) {
+            contents.add(new StreamHasher().hash(Files.writeString(original, text)));
+            imported.keep(contents.getLast(), FileBytes.of(original));
+        }
+
+        assertThat(contents).map(each -> ofTwoBlocks.find(each).isPresent()).containsExactly(false, true, true, false);
     }
 
     @Test

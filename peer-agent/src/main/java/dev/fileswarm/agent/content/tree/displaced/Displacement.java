@@ -117,6 +117,15 @@ public final class Displacement {
         });
     }
 
+    /** Gives a staged file a path that is expected to be free, without looking at it. Returns false, and changes nothing, if that fails. */
+    public boolean tryAdd(Path path, Path staged) throws IOException {
+        StepProbe.step(path);
+        if (!Placement.tryLink(path, staged)) return false;
+        changedFolders.add(Objects.requireNonNull(path.getParent()));
+        FileAccess.current().inheritFromFolder(path);
+        return true;
+    }
+
     /** Deletes a folder that has nothing of the user's. Returns false if a folder stays there. */
     public static boolean deleteIfAbandoned(Path folder) throws IOException {
         try {

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.TrackerFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the paths that their owner may not want to share. A heuristic for the review, not a secret scanner. */
 public final class LikelySecrets {
@@ -85,6 +87,7 @@ public final class LikelySecrets {
 
     private boolean hasOpenEntry;
     private int probedFiles;
+    private byte @Nullable [] knownBytes;
 
     /** The read bits that a new file gets. The lack of any other says nothing about a file. */
     private final int usualBits =
@@ -99,9 +102,15 @@ public final class LikelySecrets {
         this.keyless = keyless;
     }
 
-    /** Examines one entry of a tree. */
-    public static LikelySecrets in(String path, Path location, FileStatus status) throws IOException {
+    /**
+     * Examines one entry of a tree.
+     *
+     * @param bytes the whole file, if the caller has read it
+     */
+    public static LikelySecrets in(String path, Path location, FileStatus status, byte @Nullable [] bytes)
+            throws IOException {
         LikelySecrets found = new LikelySecrets();
+        found.knownBytes = bytes;
         found.examine(path, location, status, FileStatus.of(location.resolveSibling(".")), /* isAtTop= */ false);
         return found;
     }
@@ -202,8 +211,8 @@ public final class LikelySecrets {
         return false;
     }
 
-    private static boolean holdsKey(Path file, boolean onlyTokens) throws ScanException {
-        try (InputStream in = Files.newInputStream(file)) {
+    private boolean holdsKey(Path file, boolean onlyTokens) throws ScanException {
+        try (InputStream in = knownBytes == null ? Files.newInputStream(file) : new ByteArrayInputStream(knownBytes)) {
             // Secrets are ASCII, so the bytes are searched as they are, whatever surrounds them.
             byte[] bytes = in.readNBytes(PROBE_BYTES);
             SavedText saved = new SavedText(bytes, StandardCharsets.ISO_8859_1);

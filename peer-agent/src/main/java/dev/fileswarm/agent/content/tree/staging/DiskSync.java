@@ -48,7 +48,7 @@ public final class DiskSync {
     }
 
     /** The same for the entries of the folders that an update has changed. */
-    static void syncFolders(Path root, Collection<Path> folders, boolean isOneMount) throws IOException {
+    public static void syncFolders(Path root, Collection<Path> folders, boolean isOneMount) throws IOException {
         if (folders.size() > FEW_ENTRIES
                 && isOneMount
                 && SYNCER.syncFileSystem(root)
