@@ -29,7 +29,7 @@ class ReplicaSimulationTest {
 
     @Test
     void every_write_survives_and_all_members_end_equal() {
-        forEachSeed(seed -> new Story(seed, EnumSet.allOf(Story.Mishap.class), /* hasOneAuthor= */ false), story -> {
+        forEachSeed(seed -> story(seed, EnumSet.allOf(Story.Mishap.class), /* hasOneAuthor= */ false), story -> {
             story.run();
             story.heal();
             story.team.assertAllIsWell();
@@ -39,7 +39,7 @@ class ReplicaSimulationTest {
     @Test
     void folders_that_swap_or_lose_their_names_stay_themselves_on_every_member() {
         Set<Story.Mishap> mishaps = EnumSet.allOf(Story.Mishap.class);
-        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ false).reusingNames(), story -> {
+        forEachSeed(seed -> story(seed, mishaps, /* hasOneAuthor= */ false).reusingNames(), story -> {
             story.run();
             story.heal();
             story.team.assertAllIsWell();
@@ -49,7 +49,7 @@ class ReplicaSimulationTest {
     @Test
     void a_lone_author_gets_no_conflict_and_keeps_the_folder_as_it_was_left() {
         Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.OUTAGES, Story.Mishap.KILLS, Story.Mishap.LOST_ANSWERS);
-        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ true).reusingNames(), story -> {
+        forEachSeed(seed -> story(seed, mishaps, /* hasOneAuthor= */ true).reusingNames(), story -> {
             story.run();
             story.heal();
             story.team.assertAllIsWell();
@@ -61,18 +61,29 @@ class ReplicaSimulationTest {
     @Test
     void members_that_narrow_at_once_lose_nothing_and_delete_nothing_for_the_others() {
         Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.SELECTIONS, Story.Mishap.OUTAGES, Story.Mishap.KILLS);
-        forEachSeed(seed -> new Story(seed, mishaps, /* hasOneAuthor= */ false), story -> {
+        forEachSeed(seed -> story(seed, mishaps, /* hasOneAuthor= */ false), story -> {
             story.run();
             story.heal();
             story.team.assertAllIsWell();
         });
     }
 
-    private static void forEachSeed(LongFunction<Story> stories, Consumer<Story> test) {
+    LongStream seeds() {
+        return LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(RARE_SEEDS));
+    }
+
+    SimulatedTeam.Maker machinesFor(long seed) {
+        return SimulatedMachine::new;
+    }
+
+    private Story story(long seed, Set<Story.Mishap> mishaps, boolean hasOneAuthor) {
+        return new Story(seed, mishaps, hasOneAuthor, machinesFor(seed));
+    }
+
+    private void forEachSeed(LongFunction<Story> stories, Consumer<Story> test) {
         Long only = Long.getLong("sync.seed");
         List<String> failures = new ArrayList<>();
-        LongStream usual = LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(RARE_SEEDS));
-        (only == null ? usual : LongStream.of(only)).forEach(seed -> {
+        (only == null ? seeds() : LongStream.of(only)).forEach(seed -> {
             Story story = stories.apply(seed);
             try {
                 test.accept(story);

@@ -136,7 +136,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
         isHeldUp = is;
     }
 
-    private Replica.Role role() {
+    Replica.Role role() {
         if (!isWriter) return Replica.Role.READER;
         return isHeldUp ? Replica.Role.HELD_UP_WRITER : Replica.Role.WRITER;
     }

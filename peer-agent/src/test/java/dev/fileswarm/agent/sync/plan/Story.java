@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 
 /** A random week of a team. Each seed has its own mix of mishaps, so that the rare ones also meet quiet surroundings. */
 final class Story {
-    private static final List<String> NAMES = List.of("a", "a", "a", "b", "b", "c", "d", "_build", "secret", "tmp");
-
     enum Mishap {
         OUTAGES,
         KILLS,
@@ -48,20 +46,23 @@ final class Story {
     final SimulatedTeam team;
 
     private final Random random;
+    private final List<String> names;
     private final Set<Mishap> mishaps = EnumSet.noneOf(Mishap.class);
     private final List<SimulatedMachine> authors;
-    private final Map<SimulatedMachine, MemoryStorage> homes = new HashMap<>();
+    private final Map<SimulatedMachine, Runnable> homes = new HashMap<>();
     private final Map<SimulatedMachine, SortedMap<String, PathEntry>> folders = new HashMap<>();
     private SimulatedTracker.Backup trackerBackup;
     private boolean reusesNames;
 
     /** @param hasOneAuthor whether only the first machine's user changes files */
-    Story(long seed, Set<Mishap> possible, boolean hasOneAuthor) {
+    Story(long seed, Set<Mishap> possible, boolean hasOneAuthor, SimulatedTeam.Maker maker) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         int size = 2 + random.nextInt(4);
         int readers = random.nextInt(3) == 0 ? 1 : 0;
         this.team = new SimulatedTeam(
-                size - readers, readers, new Deletions.Limits(random.nextBoolean() ? 3 : 500, 1 << 20));
+                size - readers, readers, new Deletions.Limits(random.nextBoolean() ? 3 : 500, 1 << 20), maker);
+        this.names = List.of(
+                "a", "a", "a", "b", "b", "c", "d", team.machines.getFirst().disk.ignoredName(), "secret", "tmp");
         this.authors = hasOneAuthor ? team.machines.subList(0, 1) : team.machines;
         possible.stream().sorted().filter(_ -> random.nextInt(5) < 2).forEach(mishaps::add);
         team.log("seed " + seed + " with " + mishaps);
@@ -99,7 +100,7 @@ final class Story {
     private String newPath(SimulatedMachine machine) {
         List<String> parents = new ArrayList<>(List.of(""));
         machine.disk.nodes.keySet().stream().filter(machine.disk::isFolder).forEach(parents::add);
-        return TreePaths.child(any(parents), any(NAMES));
+        return TreePaths.child(any(parents), any(names));
     }
 
     private void edit(SimulatedMachine machine) {
@@ -108,13 +109,13 @@ final class Story {
         String other = newPath(machine);
         SimulatedDisk.Node node = machine.disk.nodes.get(path);
         switch (node == null ? 0 : random.nextInt(16)) {
-            case 0, 1, 2 -> team.write(machine, machine.disk.isFolder(other) ? other + "/" + any(NAMES) : other);
-            case 3, 4 -> team.write(machine, other + "/" + any(NAMES));
+            case 0, 1, 2 -> team.write(machine, machine.disk.isFolder(other) ? other + "/" + any(names) : other);
+            case 3, 4 -> team.write(machine, other + "/" + any(names));
             case 5, 6, 7 ->
-                team.write(machine, node.isFolder() && random.nextInt(3) > 0 ? path + "/" + any(NAMES) : path);
+                team.write(machine, node.isFolder() && random.nextInt(3) > 0 ? path + "/" + any(names) : path);
             case 8, 9 -> team.delete(machine, path);
             case 10 ->
-                team.put(machine, other, random.nextBoolean() ? PathEntry.FOLDER : new PathEntry.Link(any(NAMES)));
+                team.put(machine, other, random.nextBoolean() ? PathEntry.FOLDER : new PathEntry.Link(any(names)));
             case 11 -> {
                 if (node.entry() instanceof PathEntry.File file)
                     team.put(
@@ -141,7 +142,7 @@ final class Story {
         if (isSwap) team.move(machine, other, "aside");
         team.move(machine, path, other);
         if (isSwap) team.move(machine, "aside", path);
-        else team.write(machine, path + "/" + any(NAMES));
+        else team.write(machine, path + "/" + any(names));
     }
 
     /** An author rotates some folders, or shifts their names and takes the first again. Each colleague's own folders get the new names. */
@@ -291,7 +292,7 @@ final class Story {
                 .toList();
         for (SimulatedMachine member : narrowing) {
             List<String> patterns =
-                    List.of(random.nextBoolean() ? any(NAMES) : PathSelection.patternOf(anyPath(member)));
+                    List.of(random.nextBoolean() ? any(names) : PathSelection.patternOf(anyPath(member)));
             member.select(any(List.of(
                     PathSelection.ALL,
                     new PathSelection(patterns, List.of()),
@@ -330,10 +331,11 @@ final class Story {
         machine.kill();
         if (random.nextBoolean()) {
             team.log("the home of " + machine.name + " is backed up");
-            homes.put(machine, machine.storage.copy());
+            homes.put(machine, machine.backUpHome());
         } else {
             team.log("the home of " + machine.name + " is restored");
-            machine.forgetHome(homes.getOrDefault(machine, new MemoryStorage()).copy());
+            homes.getOrDefault(machine, () -> machine.forgetHome(new MemoryStorage()))
+                    .run();
             team.reveal(machine);
         }
         machine.start();
@@ -368,7 +370,7 @@ final class Story {
         team.isTrackerAway = false;
         for (SimulatedMachine machine : team.machines) {
             machine.isWriter &= !machine.isGone;
-            machine.callsToKill = -1;
+            machine.spare();
             machine.holdUp(false);
             machine.start();
             if (machine.isRunning() && machine.table.state().selection().hasPatterns())
