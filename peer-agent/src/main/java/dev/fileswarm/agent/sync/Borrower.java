@@ -26,7 +26,6 @@ import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class Borrower implements TeamFiles {
         this.sync = driver.record();
         this.report = driver.report();
         this.own = driver.ownReport();
-        this.version = driver.version().orElse(null);
+        this.version = driver.version().or(driver.copy()::version).orElse(null);
     }
 
     @Override
@@ -96,9 +95,7 @@ final class Borrower implements TeamFiles {
             if (sync.role() == SyncRole.READER || others.stream().noneMatch(SyncClient.Member::online)) return found;
             for (Path file : fetch().fetchHistories(scratch(), PATIENCE).values()) {
                 Optional<HistoryLog> records = Loan.read(file, sync.artifact());
-                if (records.isPresent())
-                    indexOf(records.get().steps().getLast().version())
-                            .ifPresent(index -> found.add(new Loan(records.get(), index)));
+                if (records.isPresent()) loanOf(records.get()).ifPresent(found::add);
             }
         } catch (TrackerException e) {
             log.info("the members of {} are unknown: {}", sync.target(), e.toString());
@@ -110,14 +107,14 @@ final class Borrower implements TeamFiles {
     }
 
     /** The index comes from this machine's history or from the signed chain, and not from the member. */
-    private Optional<Path> indexOf(ArtifactVersion claimed) throws IOException, InterruptedException {
-        Path index = Files.createTempFile(scratch(), "index", "");
+    private Optional<Loan> loanOf(HistoryLog records) throws IOException, InterruptedException {
+        ArtifactVersion claimed = records.steps().getLast().version();
         try (Timeline own = parts.history().open(sync.artifact())) {
-            if (own.writeIndex(claimed.tree(), "", index)) return Optional.of(index);
+            if (own.reaches(claimed.tree())) return Optional.of(new Loan(records, null));
             ArtifactVersion signed =
                     parts.artifacts().lookup().resolve(claimed.reference()).version();
             return signed.tree().equals(claimed.tree())
-                    ? Optional.of(parts.chains().entriesOf(signed))
+                    ? Optional.of(new Loan(records, parts.chains().entriesOf(signed)))
                     : Optional.empty();
         } catch (AgentException e) {
             log.info("a member's history of {} cannot be used: {}", claimed.reference(), e.getMessage());

@@ -1,38 +1,43 @@
 package dev.fileswarm.agent.sync;
 
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.chain.Annex;
+import dev.fileswarm.agent.folder.served.LocalFolder;
+import dev.fileswarm.agent.folder.served.TreeSeeder;
+import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.history.store.Timeline;
+import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.sync.disk.RecentChanges;
 import dev.fileswarm.agent.sync.plan.Folder;
-import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
 import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Deletions;
 import dev.fileswarm.agent.sync.table.PathRow;
-import dev.fileswarm.agent.sync.table.TableState;
+import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +45,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the rest of the agent informed of a sync, on a thread of its own. History gets the files that the user has overwritten. History's
- * versions, the folder's working copy and the listing for searches are {@linkplain #export exported} from the table. That costs as much as
- * the folder has files, so no save waits for it.
+ * Gives history each version of a sync as the table takes it, and the files that the user has overwritten.
+ *
+ * <p>A version's step is appended on the sync's thread, before the table commits, so history is never behind the table after a kill. The step
+ * costs only its paths. If no step leads from history's last version, as after a checkpoint, all heads are recorded once. Files are copied on
+ * another thread, and the cache has them until then. A failure of history does not stop the sync.
  *
  * <p>The sync's thread calls all methods.
  */
@@ -50,50 +57,184 @@ import org.slf4j.LoggerFactory;
 final class Chronicle implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Chronicle.class);
 
-    /** Bounds the memory for the versions that history has yet to get. */
-    private static final int MAX_UNDONE_PATHS = 20_000;
+    /** After a failure, as on a full disk, all heads are not written again at every step. */
+    private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** So many of the last versions are searched for overwritten files that a kill has left in the cache. */
+    private static final int MAX_RECOVERED_VERSIONS = 100;
 
     private final SyncParts parts;
+    private final HistoryStore history;
     private final SyncRecord sync;
     private final StoredTable file;
+    private final PathTable table;
     private final SyncCache cache;
-    private final ServedCheckpoint checkpoints;
+    private final SyncedCopy copy;
+    private final FolderModes modes;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("record a sync").factory());
-    private final List<HistoryStore.Successor> series = new ArrayList<>();
 
-    private long undonePaths;
-    private boolean isOutdated = true;
-    private Future<?> lastExport = CompletableFuture.completedFuture(null);
+    /** Whether history may lack the table's head. */
+    private boolean isBehind;
+
+    private long retryNanos;
+    private boolean isRegistered;
+    private boolean mayServeBodies = true;
+
+    /** The number of the table's head; 0 before the first. */
+    private volatile long head;
+
     private volatile boolean isClosed;
 
-    Chronicle(SyncParts parts, SyncRecord sync, StoredTable file, SyncCache cache, ServedCheckpoint checkpoints) {
-        this.checkpoints = checkpoints;
+    Chronicle(SyncParts parts, SyncRecord sync, StoredTable file, PathTable table, SyncCache cache, SyncedCopy copy)
+            throws IOException {
         this.parts = parts;
+        this.history = parts.history();
         this.sync = sync;
         this.file = file;
+        this.table = table;
         this.cache = cache;
+        this.copy = copy;
+        this.retryNanos = parts.clock().nanos();
+        HistoryLog records = history.records(sync.artifact());
+        this.modes = new FolderModes(sync.folder(), records.lastModes());
+        this.head = signedHead().map(ArtifactVersion::number).orElse(0L);
+        this.isBehind = records.lastModes() == null;
+        copy.findOriginalsIn(cache);
+        if (!isBehind) readAllModes();
+        submit(() -> recoverOverwritten(records));
     }
 
-    /** Call this before the table takes a version. */
-    void advancing(@Nullable ArtifactVersion signed, ChainPosition.Parent parent, List<Edit> edits, boolean isOwn) {
-        undonePaths += edits.size();
-        if (signed == null || undonePaths > MAX_UNDONE_PATHS) {
-            jumping();
-        } else {
-            Map<String, String> undo =
-                    edits.stream().collect(Collectors.toMap(Edit::path, edit -> EntryText.ofChange(edit.former())));
-            series.add(new HistoryStore.Successor(signed, parent.tree(), undo));
-            isOutdated = true;
+    private Optional<ArtifactVersion> signedHead() {
+        return file.versionAt(table.state().head());
+    }
+
+    /** Call this before the table takes a version, or the signed record of that. */
+    void advancing(@Nullable ArtifactVersion signed, List<Edit> edits, boolean isOwn) {
+        ChainPosition.Parent parent =
+                Objects.requireNonNull(table.state().head()).id();
+        if (signed == null) {
+            isBehind = true;
+            return;
         }
-        if (isOwn && signed != null)
-            submit(() -> keepOverwritten(parent.number(), signed.scope().isPrivate(), edits));
+        attempt(() -> advance(signed, parent.tree(), edits, isOwn));
+        head = signed.number();
+        mayServeBodies |= !signed.tree().isChange();
+        submit(() -> {
+            if (isOwn) keepOverwritten(parent.number(), signed.scope().isPrivate(), edits);
+            history.trim();
+        });
     }
 
+    private void advance(ArtifactVersion signed, TreeId parent, List<Edit> edits, boolean isOwn) throws IOException {
+        if (!history.records(sync.artifact()).endsWith(parent)) {
+            // After a kill, the table takes its last versions again.
+            if (history.hasWhole(signed)) return;
+            isBehind = true;
+        }
+        catchUp();
+        isBehind = true; // unless the step is appended
+        for (Edit edit : edits) {
+            String place = isOwn || edit.movedFrom() == null ? edit.path() : edit.movedFrom();
+            if (edit.next() != null && table.get(place).disk().exists()) modes.read(edit.path(), place);
+        }
+        isBehind = !history.advance(signed, parent, edits, modes.current());
+    }
+
+    /** Call this before the table takes a version to which no single change leads. */
     void jumping() {
-        series.clear();
-        undonePaths = 0;
-        isOutdated = true;
+        isBehind = true;
+        mayServeBodies = true;
+    }
+
+    /** Call this after each step, also after one that has failed. */
+    void stepped() {
+        attempt(this::catchUp);
+        attempt(() -> isRegistered = isRegistered || copy.register());
+        if (!mayServeBodies
+                || signedHead().filter(signed -> signed.tree().isChange()).isEmpty()) return;
+        mayServeBodies = false;
+        submit(this::withdrawBodies);
+    }
+
+    private void catchUp() throws IOException {
+        ArtifactVersion version = signedHead().orElse(null);
+        if (!isBehind || version == null || parts.clock().nanos() - retryNanos < 0) return;
+        retryNanos = parts.clock().nanos() + RETRY_NANOS;
+        head = version.number();
+        try (StoredTable.Frozen rows = file.freeze()) {
+            modes.readAll(rows, () -> false);
+            TableIndexes.recordHeads(rows, version, history);
+        }
+        recordModes();
+        retryNanos = parts.clock().nanos();
+        isBehind = false;
+    }
+
+    /** The copies of earlier versions, which have a body, would only be reported as changed. */
+    private void withdrawBodies() throws IOException {
+        LocalFolder folder = parts.folderOf(sync);
+        folder.withdraw();
+        new TreeSeeder(folder.trees())
+                .forget(sync.folder(), served -> served.artifact().equals(sync.artifact()));
+    }
+
+    /** Hears of paths that may have changed, since a change of permissions makes no version. */
+    void touched(List<String> paths) {
+        if (paths.contains(RecentChanges.ALL)) {
+            readAllModes();
+        } else if (!paths.isEmpty()) {
+            paths.stream().filter(path -> table.get(path).isTracked()).forEach(path -> modes.read(path, path));
+            if (!isBehind) attempt(this::recordModes);
+        }
+    }
+
+    private void readAllModes() {
+        StoredTable.Frozen rows = file.freeze();
+        submit(() -> {
+            try (rows) {
+                modes.readAll(rows, () -> isClosed);
+            }
+            recordModes();
+        });
+    }
+
+    private void recordModes() throws IOException {
+        if (head != 0) history.restrictModes(sync.artifact(), head, modes.current());
+    }
+
+    private void recoverOverwritten(HistoryLog records) throws IOException, InterruptedException {
+        long lastKept = records.filesAndEvicted().stream()
+                .mapToLong(KeptFile::version)
+                .max()
+                .orElse(0);
+        List<VersionStep> steps = records.steps();
+        try (Timeline timeline = history.open(sync.artifact())) {
+            for (VersionStep step : steps.subList(Math.max(0, steps.size() - MAX_RECOVERED_VERSIONS), steps.size())) {
+                ArtifactVersion version = step.version();
+                boolean mayLackFiles = version.number() - 1 > lastKept
+                        && version.pushedBy().equals(parts.machine().value())
+                        && step.undo().values().stream().anyMatch(this::isCached);
+                if (!mayLackFiles) continue;
+                for (List<EntryPair> changes : timeline.changesOf(version))
+                    keepOverwritten(
+                            version.number() - 1,
+                            version.scope().isPrivate(),
+                            changes.stream().map(Chronicle::editOf).toList());
+            }
+        }
+    }
+
+    private boolean isCached(String entry) {
+        return EntryText.parse("", entry) instanceof TreeEntry.File former
+                && cache.find(former.content()).isPresent();
+    }
+
+    private static Edit editOf(EntryPair change) {
+        return new Edit(
+                change.any().path(),
+                change.former() == null ? null : Annex.NONE.entryOf(change.former()),
+                change.next() == null ? null : Annex.NONE.entryOf(change.next()));
     }
 
     private void keepOverwritten(long version, boolean isPrivate, List<Edit> edits)
@@ -104,13 +245,13 @@ final class Chronicle implements AutoCloseable {
         List<Edit> superseding = Stream.concat(replaced.stream(), Deletions.droppedBy(edits).stream())
                 .toList();
         if (superseding.isEmpty()) return;
-        Modes modes = parts.history().records(sync.artifact()).lastModes();
-        Intake intake = new Intake(
-                parts.history(), new Intake.Origin(sync.artifact(), version, isPrivate, modes, sync.folder()));
+        Modes before = history.records(sync.artifact()).modes().get(version);
+        Intake intake =
+                new Intake(history, new Intake.Origin(sync.artifact(), version, isPrivate, before, sync.folder()));
         List<ContentId> kept = new ArrayList<>();
         for (Edit edit : superseding) {
-            TreeEntry.File former = (TreeEntry.File)
-                    Objects.requireNonNull(EntryText.parse(edit.path(), EntryText.ofChange(edit.former())));
+            TreeEntry.File former =
+                    (TreeEntry.File) Objects.requireNonNull(EntryText.entryAt(edit.path(), edit.former()));
             if (edit.next() instanceof PathEntry.File next && next.content().equals(former.content())) continue;
             intake.addOriginal(
                     former,
@@ -137,14 +278,16 @@ final class Chronicle implements AutoCloseable {
 
     /** A writer caches what it receives, so that history gets that when the user overwrites it. */
     void placed(List<Folder.Placement> placements, boolean isWriter) {
-        isOutdated = true;
         submit(() -> {
             for (Folder.Placement placement : placements) {
                 if (placement.row().disk().entry() instanceof PathEntry.File former) cache.remove(former.content());
             }
             for (Folder.Placement placement : placements) {
-                if (isWriter && !isClosed) cache(placement.row().path(), placement.next());
+                String path = placement.row().path();
+                if (placement.next() != null) modes.read(path, path);
+                if (isWriter && !isClosed) cache(path, placement.next());
             }
+            recordModes();
         });
     }
 
@@ -168,45 +311,22 @@ final class Chronicle implements AutoCloseable {
                     /* isOwn= */ false);
     }
 
-    boolean isOutdated() {
-        return isOutdated;
-    }
-
-    /** Begins to export the table, unless nothing has changed. The result is done when all earlier work is. It never fails. */
-    Future<?> export(TableState.@Nullable Head head) {
-        ArtifactVersion version = file.version()
-                .filter(signed -> head != null && signed.tree().equals(head.id().tree()))
-                .orElse(null);
-        if (!isOutdated || version == null) return lastExport;
-        Path ownIndex = version.tree().isChange()
-                ? null
-                : checkpoints.fileOf(version.tree().index());
-        if (ownIndex != null && Files.notExists(ownIndex)) return lastExport;
-        TableExport export = new TableExport(parts, sync, version, ownIndex, List.copyOf(series), file.freeze());
-        jumping();
-        isOutdated = false;
-        lastExport = thread.submit(logging(export::run));
-        return lastExport;
-    }
-
     private interface Work {
         void run() throws IOException, InterruptedException;
     }
 
     private void submit(Work work) {
-        thread.execute(logging(work));
+        thread.execute(() -> attempt(work));
     }
 
-    private Runnable logging(Work work) {
-        return () -> {
-            try {
-                work.run();
-            } catch (IOException | RuntimeException e) {
-                log.warn("history or the record of {} is not up to date: {}", sync.path(), e.toString());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        };
+    private void attempt(Work work) {
+        try {
+            work.run();
+        } catch (IOException | RuntimeException e) {
+            log.warn("history or the record of {} is not up to date: {}", sync.path(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Waits for history to get what the user has overwritten. */

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.content.tree.FileBytes;
-import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncRole;
@@ -25,7 +24,6 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -159,27 +157,10 @@ final class FileExchange implements AutoCloseable {
                     .mapToLong(writer -> Objects.requireNonNullElse(writer.firstNumber(), 0L))
                     .findFirst();
         }
-
-        @Override
-        public void export() {
-            host.export();
-        }
     }
 
     private Optional<FileBytes> findOnDisk(ContentId content, Predicate<PathRow> isMeant) {
-        for (PathRow row : file.ask(
-                        () -> table.holding(content).filter(isMeant).limit(4).toList())
-                .orElse(List.of())) {
-            Path location = PathNames.current().locate(sync.folder(), row.path());
-            try {
-                FileBytes bytes = FileBytes.whileUnchanged(location);
-                if (FileIdentity.of(location, LinkOption.NOFOLLOW_LINKS)
-                        .equals(row.disk().identity())) return Optional.of(bytes);
-            } catch (IOException gone) {
-                // Another path may have it.
-            }
-        }
-        return Optional.empty();
+        return SyncedCopy.findOnDisk(file, table, sync.folder(), content, isMeant);
     }
 
     private Stream<FileBytes> findLocally(ContentId content, boolean isInFolder) {

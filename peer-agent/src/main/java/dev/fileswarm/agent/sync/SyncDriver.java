@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link SyncMachine} of one tag, from the start of its sync to the end. Any thread may give the machine an event, and holds a
@@ -41,6 +40,7 @@ final class SyncDriver implements SyncSession.Host {
 
     private final SyncParts parts;
     private final SavedSync saved;
+    private final SyncedCopy copy;
     private final Queue<FutureTask<?>> requests = new ConcurrentLinkedQueue<>();
     private final RecentChanges changes;
     private final SyncActions actions;
@@ -50,9 +50,10 @@ final class SyncDriver implements SyncSession.Host {
     @GuardedBy("this")
     private final SyncMachine machine;
 
-    SyncDriver(SyncParts parts, SavedSync saved, SyncTiming timing) {
+    SyncDriver(SyncParts parts, SavedSync saved, SyncedCopy copy, SyncTiming timing) {
         this.parts = parts;
         this.saved = saved;
+        this.copy = copy;
         this.timing = timing;
         this.changes = new RecentChanges(timing);
         this.machine = new SyncMachine(timing, changes, record().isPaused(), System.nanoTime());
@@ -121,6 +122,11 @@ final class SyncDriver implements SyncSession.Host {
     @Override
     public SavedSync saved() {
         return saved;
+    }
+
+    @Override
+    public SyncedCopy copy() {
+        return copy;
     }
 
     SyncRecord record() {
@@ -204,19 +210,6 @@ final class SyncDriver implements SyncSession.Host {
     private AgentException hasEnded() {
         return ErrorCode.NOT_CURRENT.exception(
                 "the sync of " + record().path() + " has ended", Advice.toRepeat("repeat the command"));
-    }
-
-    @Override
-    public void export() {
-        if (version().isEmpty()) return;
-        try {
-            ask(SyncSession::export).get();
-        } catch (AgentException | ExecutionException e) {
-            LoggerFactory.getLogger(SyncDriver.class)
-                    .info("the record of {} is not up to date: {}", record().path(), e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     // Questions, which wait for nothing

@@ -68,7 +68,6 @@ final class SyncJoin {
         if (report.status().state() == WatchStatus.State.HELD || report.lacksSource())
             report.status().warnings().forEach(warning -> listener.on(new AgentEvent.Warning(warning.text())));
         if (report.problem() == null) warnOfEmptyPart();
-        driver.export();
         if (former == null && report.problem() == null) noteLeftOut();
         if (former == null) noteUnstored(driver.record());
         return report.status();

@@ -52,7 +52,6 @@ record SyncPush(SyncParts parts, SyncDriver driver) {
                     status.subject() + " needs you: " + status.problem(),
                     new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));
         status.warnings().forEach(warning -> listener.on(new AgentEvent.Warning(warning.text())));
-        driver.export();
         TagMoves.Head head = parts.artifacts().moves().head(request.target());
         return reportOf(head, head.version().number() != before, driver.record());
     }

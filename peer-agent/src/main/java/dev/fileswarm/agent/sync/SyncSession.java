@@ -53,11 +53,9 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -74,11 +72,11 @@ final class SyncSession implements AutoCloseable {
     /** With more waiting paths, trying them again counts as periodic work, which has a budget. */
     private static final int MAX_PROBED_PATHS = 1_000;
 
-    private static final long MAX_EAGER_EXPORT_ROWS = 2_000;
-
     /** The sync that outlasts its sessions. Thread-safe. */
     interface Host {
         SavedSync saved();
+
+        SyncedCopy copy();
 
         void tell(Event event);
 
@@ -87,9 +85,6 @@ final class SyncSession implements AutoCloseable {
 
         /** Whether a command has overtaken the running action. */
         boolean isInterrupting();
-
-        /** Brings history and the working copy up to date with the table. The driver's thread must not call it. */
-        void export();
     }
 
     /** Work that another thread leaves for the driver's. */
@@ -129,13 +124,14 @@ final class SyncSession implements AutoCloseable {
         Path root = sync.folder();
         boolean isOpen = false;
         try {
-            this.file = open(StoredTable.open(home.resolve(TABLE)));
+            this.file = host.copy().openTable(sync);
+            opened.push(host.copy()::closeTable);
             this.table = new PathTable(file);
             this.version = file.version().orElse(null);
             SyncCache cache = new SyncCache(home.resolve("cache"), parts.room());
             ServedCheckpoint checkpoints =
                     open(new ServedCheckpoint(home.resolve(CHECKPOINTS), parts.chains(), parts.library()));
-            this.chronicle = open(new Chronicle(parts, sync, file, cache, checkpoints));
+            this.chronicle = open(new Chronicle(parts, sync, file, table, cache, host.copy()));
             this.review =
                     new PathReview(root, sync.artifact(), parts.publisher().privateFolders());
             this.reads = open(new FileReads(
@@ -230,6 +226,7 @@ final class SyncSession implements AutoCloseable {
 
     private void look(List<String> paths) {
         if (!paths.isEmpty()) disk.forgetRules();
+        chronicle.touched(paths);
         if (paths.contains(RecentChanges.ALL)) replica.lookAtAll();
         else replica.look(paths);
     }
@@ -256,6 +253,7 @@ final class SyncSession implements AutoCloseable {
                     .filter(this::isHead)
                     .filter(newest -> !newest.equals(version))
                     .ifPresent(this::setVersion);
+            chronicle.stepped();
             body = tag.body().orElse(body);
             dispatchFetches();
         }
@@ -327,13 +325,6 @@ final class SyncSession implements AutoCloseable {
         replica.checkpoint();
         exchange.rest(/* isComplete= */ replica.hasCaughtUp() && table.hasSelected());
         file.compact();
-        if (file.countRows() <= MAX_EAGER_EXPORT_ROWS) {
-            Future<?> _ = export();
-        }
-    }
-
-    Future<?> export() {
-        return chronicle.export(table.state().head());
     }
 
     void routine() {
@@ -468,8 +459,7 @@ final class SyncSession implements AutoCloseable {
     private final class TagListener implements ChainTag.Listener {
         @Override
         public void advancing(@Nullable ArtifactVersion signed, Tag.Version next, boolean isOwn) {
-            chronicle.advancing(
-                    signed, Objects.requireNonNull(table.state().head()).id(), next.edits(), isOwn);
+            chronicle.advancing(signed, next.edits(), isOwn);
             if (signed != null) setVersion(signed);
             List<String> authors = next.isRollback() ? List.of() : List.of(next.author());
             Instant time = signed == null ? Instant.now() : signed.time();

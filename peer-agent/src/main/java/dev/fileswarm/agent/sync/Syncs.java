@@ -70,12 +70,17 @@ public final class Syncs implements AutoCloseable {
     public synchronized void start(SyncTiming chosen) {
         if (timing != null) return;
         timing = chosen;
-        List.copyOf(drivers.values()).forEach(driver -> launch(driverOf(driver.record())));
+        List.copyOf(drivers.values()).forEach(driver -> launch(driverOf(driver.record(), driver.copy())));
     }
 
-    private synchronized SyncDriver driverOf(SyncRecord record) {
+    private SyncDriver driverOf(SyncRecord record) throws IOException {
+        return driverOf(
+                record, new SyncedCopy(parts, record, store.folderOf(record).resolve(SyncSession.TABLE)));
+    }
+
+    private synchronized SyncDriver driverOf(SyncRecord record, SyncedCopy copy) {
         return new SyncDriver(
-                parts, new SavedSync(store, record), Objects.requireNonNullElse(timing, SyncTiming.STANDARD));
+                parts, new SavedSync(store, record), copy, Objects.requireNonNullElse(timing, SyncTiming.STANDARD));
     }
 
     private synchronized void launch(SyncDriver driver) {
@@ -99,7 +104,7 @@ public final class Syncs implements AutoCloseable {
             throws AgentException, IOException, InterruptedException {
         start(SyncTiming.STANDARD);
         try (KeyedLock.Held _ = commands.acquire(parts.publisher().tagOf(request.target()))) {
-            SyncStart start = begin(request, others);
+            SyncStart start = new SyncStart(parts, request, others);
             start.reviewMembers();
             start.requireConsent(listener);
             SyncDriver former = drivers.get(start.record().target());
@@ -156,21 +161,15 @@ public final class Syncs implements AutoCloseable {
                 .map(driver -> new Borrower(parts, driver));
     }
 
-    private SyncStart begin(SyncRequest request, List<WatchStatus> others)
-            throws AgentException, IOException, InterruptedException {
-        exportAll();
-        return new SyncStart(parts, request, others);
-    }
-
     public SyncPreview preview(SyncRequest request, List<WatchStatus> others, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return begin(request, others).preview(listener);
+        return new SyncStart(parts, request, others).preview(listener);
     }
 
     /** Fails for what the review would keep back. */
     public void review(SyncRequest request, List<WatchStatus> others, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        SyncStart start = begin(request, others);
+        SyncStart start = new SyncStart(parts, request, others);
         start.reviewMembers();
         start.reviewFiles(listener);
     }
@@ -223,10 +222,8 @@ public final class Syncs implements AutoCloseable {
         return 0;
     }
 
-    /** Brings history and the working copies up to date with the tables. Call it before reading those. */
-    public void exportAll() {
-        drivers.values().forEach(SyncDriver::export);
-    }
+    /** Does nothing, since the records follow the tables. */
+    public void exportAll() {}
 
     /** Makes the syncs look at their tags now, after this machine has moved one. */
     public void checkTags() {
@@ -268,12 +265,12 @@ public final class Syncs implements AutoCloseable {
     public List<Share> withdraw(List<String> words) throws IOException {
         List<Share> ended = new ArrayList<>();
         for (SyncDriver driver : named(words).toList()) {
-            driver.export();
             Share last = shareOf(driver);
             if (!driver.withdraw()) continue;
             ended.add(last);
             SyncRecord sync = driver.record();
             try {
+                driver.copy().end();
                 store.delete(sync);
                 parts.folderOf(sync).withdraw();
                 DiskFolder.unmark(sync.folder());
@@ -302,5 +299,6 @@ public final class Syncs implements AutoCloseable {
         }
         drivers.values().forEach(SyncDriver::stop);
         drivers.values().forEach(SyncDriver::awaitEnd);
+        drivers.values().forEach(driver -> driver.copy().close());
     }
 }

@@ -368,7 +368,6 @@ public final class Agent implements AgentService, AutoCloseable {
     public FetchReport fetch(FetchRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
         noteClockSkew(told);
-        watches().syncs().exportAll();
         return jobs.start(request, told).await();
     }
 
@@ -415,7 +414,6 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public HistoryService history() {
-        watches().syncs().exportAll();
         return services.history();
     }
 

@@ -61,7 +61,6 @@ public record KeptFolders(Watches watches, Syncs syncs) {
             throws AgentException, IOException, InterruptedException {
         if (request.watchKeep() != null) syncs.requireNone(request.target());
         if (syncs.owns(request)) return syncs.push(request, listener);
-        syncs.exportAll();
         PushReport report = watches.push(request, listener);
         syncs.checkTags();
         return report;

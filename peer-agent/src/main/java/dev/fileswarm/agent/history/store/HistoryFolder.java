@@ -180,7 +180,7 @@ final class HistoryFolder {
         }
     }
 
-    void appendStep(VersionStep step, Map<Long, Modes> modes, @Nullable Overlay overlay) throws IOException {
+    private void appendStep(VersionStep step, Map<Long, Modes> modes, @Nullable Overlay overlay) throws IOException {
         Overlay former = records().overlay();
         append(new HistoryLog(
                 step.version().artifact(), List.of(step), KeptFileList.EMPTY, KeptFileList.EMPTY, modes, overlay));

@@ -192,32 +192,6 @@ public final class HistoryStore {
                 former.isEmpty() ? 0 : Retention.costOf(step));
     }
 
-    /**
-     * A version, and how it differs from the one before.
-     *
-     * @param undo the {@link EntryText} that the earlier version had at each path that differs
-     */
-    public record Successor(ArtifactVersion version, TreeId previous, Map<String, String> undo) {}
-
-    /** As {@link #record}, for versions that follow each other. The index is that of the last one. */
-    public synchronized void record(List<Successor> series, Path index) throws IOException {
-        ArtifactId artifact = series.getFirst().version.artifact();
-        PrivateFiles.createFolder(root);
-        HistoryFolder folder = folders.of(artifact);
-        folder.link(index, series.getLast().version.tree().toString());
-        for (Successor next : series) {
-            VersionStep step = new VersionStep(
-                    next.version.withoutCopyCount(),
-                    VersionStep.Holding.WHOLE,
-                    clock.millis(),
-                    0,
-                    next.previous,
-                    next.undo);
-            folder.appendStep(folder.records().endsWith(next.previous) ? step : step.first(), Map.of(), null);
-        }
-        budget.forgetCountAndExcess();
-    }
-
     /** Whether history lists all of this version, and its last version is intact. */
     public synchronized boolean hasWhole(ArtifactVersion version) throws IOException {
         HistoryFolder folder = folders.of(version.artifact());

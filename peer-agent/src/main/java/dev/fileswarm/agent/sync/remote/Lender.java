@@ -58,9 +58,6 @@ public final class Lender implements AutoCloseable {
     public interface Owner {
         /** The oldest version that the machine with this key may have; empty unless it is the owner or a writer. Asks the tracker. */
         OptionalLong firstVersionFor(PeerKey reader) throws AgentException, IOException;
-
-        /** Brings history up to date with the table. */
-        void export();
     }
 
     private record Lent(Path records, Predicate<String> hasContent) {}
@@ -151,7 +148,6 @@ public final class Lender implements AutoCloseable {
                 replace(null);
                 return Optional.empty();
             }
-            owner.export();
             Path file = Files.createTempFile(Files.createDirectories(folder), "records", "");
             try (Timeline timeline = history.open(artifact)) {
                 Set<String> contents =
