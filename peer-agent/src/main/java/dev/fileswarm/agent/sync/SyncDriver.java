@@ -219,7 +219,7 @@ final class SyncDriver implements SyncSession.Host {
         SyncReport last = actions.report();
         if (machine.state() == SyncMachine.State.OPENING)
             return SyncReport.atStart(record(), last.status().version());
-        return machine.isPending() ? last.pending() : last;
+        return machine.isPending(System.nanoTime()) ? last.pending() : last;
     }
 
     /** The open table, of which other threads may call only the methods that say so. */

@@ -79,6 +79,7 @@ public final class SyncMachine {
     private boolean hasCommand;
     private Action last = Action.CLOSE;
     private @Nullable Task running;
+    private long startedAt;
     private @Nullable AgentException problem;
     private int failures;
 
@@ -125,11 +126,12 @@ public final class SyncMachine {
         return state;
     }
 
-    /** Whether the last status may be outdated, so that it must not say "up to date". */
-    public boolean isPending() {
+    /** Whether the last status may be outdated, so that it must not say "up to date". That includes a sync whose action hangs. */
+    public boolean isPending(long now) {
+        boolean hangs = running != null && now - startedAt > timing.settleNanos();
         return switch (state) {
             case OPENING, ENDED -> true;
-            case RUNNING -> isStale || !awaited.isEmpty() || !changes.isEmpty();
+            case RUNNING -> isStale || hangs || !awaited.isEmpty() || !changes.isEmpty();
             case PAUSED, FAILED -> isStale;
         };
     }
@@ -198,6 +200,7 @@ public final class SyncMachine {
         List<String> paths = action == Action.LOOK ? changes.take(now) : List.of();
         boolean isHeldUp = session.refusal != null && now < session.heldUpUntil;
         last = action;
+        startedAt = now;
         isStale |= !paths.isEmpty();
         hasUntakenNews &= action != Action.TAKE_NEWS;
         if (action.runsAside()) aside.add(action);

@@ -78,10 +78,10 @@ class SyncMachineTest {
 
     @Test
     void isPendingUntilTheStatusShowsItsFirstStep() {
-        assertThat(machine.isPending()).isTrue();
+        assertThat(machine.isPending(now)).isTrue();
         assertThat(run()).containsExactly(Action.OPEN, Action.LOOK, Action.STEP, Action.REPORT);
         assertThat(machine.state()).isEqualTo(State.RUNNING);
-        assertThat(machine.isPending()).isFalse();
+        assertThat(machine.isPending(now)).isFalse();
     }
 
     @Test
@@ -90,12 +90,12 @@ class SyncMachineTest {
         changes.add("a.txt", now);
         now += TIMING.briefNanos();
         for (Action action : List.of(Action.LOOK, Action.STEP, Action.REPORT)) {
-            assertThat(machine.isPending()).as("before %s", action).isTrue();
+            assertThat(machine.isPending(now)).as("before %s", action).isTrue();
             Task task = machine.begin(now).orElseThrow();
             assertThat(task.action()).isEqualTo(action);
             perform(task);
         }
-        assertThat(machine.isPending()).isFalse();
+        assertThat(machine.isPending(now)).isFalse();
     }
 
     @Test
@@ -106,7 +106,16 @@ class SyncMachineTest {
         assertThat(begin()).isEqualTo(Action.REPORT);
         tell(News.TAG_MOVED);
         tell(new Event.Reported(false));
-        assertThat(machine.isPending()).isTrue();
+        assertThat(machine.isPending(now)).isTrue();
+    }
+
+    @Test
+    void aSyncWhoseDiskHangsIsNotUpToDate() {
+        run();
+        tell(News.RESULT);
+        begin();
+        assertThat(machine.isPending(now)).isFalse();
+        assertThat(machine.isPending(now + 2 * TIMING.settleNanos())).isTrue();
     }
 
     @Test
@@ -152,7 +161,7 @@ class SyncMachineTest {
         for (News news : News.values()) tell(news);
         assertThat(runFor(TIMING.minuteNanos())).containsExactly(Action.CLOSE);
         assertThat(machine.isOver()).isTrue();
-        assertThat(machine.isPending()).isTrue();
+        assertThat(machine.isPending(now)).isTrue();
     }
 
     @Test
@@ -172,11 +181,11 @@ class SyncMachineTest {
     void aCommandMakesAFailedSyncTryAgainAndWaitsForTheOutcome() {
         outcomes.put(Action.STEP, new Event.Failed(OFFLINE, /* isTableInDoubt= */ false));
         assertThat(run()).doesNotContain(Action.CLOSE);
-        assertThat(machine.isPending()).isFalse();
+        assertThat(machine.isPending(now)).isFalse();
 
         outcomes.clear();
         tell(Command.REQUEST);
-        while (machine.isPending()) perform(machine.begin(now).orElseThrow());
+        while (machine.isPending(now)) perform(machine.begin(now).orElseThrow());
         assertThat(lastReport.problem()).isNull();
     }
 
@@ -204,12 +213,12 @@ class SyncMachineTest {
         tell(Command.CHECK_TEAM);
         tell(new Event.DeliveryChecked(/* hasTaker= */ true));
         assertThat(run()).contains(Action.CHECK_DELIVERY);
-        assertThat(machine.isPending()).isTrue();
+        assertThat(machine.isPending(now)).isTrue();
 
         tell(new Event.DeliveryChecked(/* hasTaker= */ false));
         tell(News.RESULT);
         run();
-        assertThat(machine.isPending()).isFalse();
+        assertThat(machine.isPending(now)).isFalse();
         assertThat(lastReport.isAlone()).isTrue();
     }
 

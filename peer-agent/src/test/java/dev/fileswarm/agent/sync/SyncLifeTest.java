@@ -1,0 +1,131 @@
+package dev.fileswarm.agent.sync;
+
+import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.fileswarm.agent.app.daemon.AgentInternals;
+import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.service.SyncsService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.SyncRequest;
+import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.agent.service.error.AgentException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A sync's state is true whatever fails, and a sync delays only itself. */
+@Tag("slow")
+@Tag("sync")
+class SyncLifeTest extends SyncFixture {
+    private static final List<String> PAIR = List.of("anna", "ben");
+
+    private void shareWithBen() throws Exception {
+        share(List.of("ben"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        awaitEqual(PAIR);
+    }
+
+    private static boolean succeeds(String... command) throws Exception {
+        return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    }
+
+    @Test
+    void a_resume_during_a_withdrawal_brings_nothing_back() throws Exception {
+        shareWithBen();
+        String path = folderOf("ben").toRealPath().toString();
+        agents.agent("ben").syncs().setPaused(path, true);
+        CompletableFuture<Throwable> resuming = new CompletableFuture<>();
+        SyncsService syncs = agents.agent("ben").syncs();
+        agents.tracker.beforeAnswering = request -> {
+            if (request.getMethod().equals("DELETE") && request.getTarget().contains("/syncs/"))
+                resuming.complete(catchThrowable(() -> syncs.setPaused(path, false)));
+        };
+
+        AgentInternals.of(agents.agent("ben")).watches().syncs().withdraw(List.of(path));
+
+        assertThat(resuming.get()).isInstanceOf(AgentException.class);
+        agents.stop("ben");
+        assertThat(trees("ben").watches()).isEmpty();
+    }
+
+    @Test
+    void saves_travel_while_the_tracker_does_not_answer_the_members_reports() throws Exception {
+        shareWithBen();
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        agents.tracker.beforeAnswering = request -> {
+            if (!request.getTarget().contains("/syncs/")) return;
+            asked.complete(null);
+            released.join();
+        };
+        try {
+            save("anna", "a.txt", "first");
+            asked.get();
+            save("anna", "a.txt", "second");
+            awaitFile("ben", "a.txt", "second");
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    @Test
+    void other_folders_are_pushed_and_fetched_while_a_synced_folders_disk_hangs() throws Exception {
+        String image = folder.resolve("disk.img").toString();
+        String disk = Files.createDirectory(folder.resolve("disk")).toRealPath().toString();
+        assumeTrue(
+                succeeds(
+                        "sh",
+                        "-c",
+                        "PATH=$PATH:/sbin; mkfs.ext4 -q \"$0\" 64M && mount -o loop \"$0\" \"$1\"",
+                        image,
+                        disk),
+                "skipped: a loop device needs root on Linux");
+        try {
+            share(List.of("ben"), List.of());
+            trees("ben")
+                    .sync(new SyncRequest(disk + "/docs", PushTarget.parse(DOCS), List.of(), List.of(), false), NOBODY);
+            long before = statusOf("anna").version();
+            Path other = Files.createDirectory(folder.resolve("other"));
+            Files.writeString(other.resolve("c.txt"), "sea");
+            assertThat(succeeds("fsfreeze", "--freeze", disk)).isTrue();
+            try {
+                Files.delete(docs.resolve("a.txt"));
+                await().until(() -> statusOf("anna"), status -> status.version() > before);
+                await().until(() -> statusOf("ben"), status -> status.state() == State.PENDING);
+
+                Future<Path> commands = Executors.newVirtualThreadPerTaskExecutor()
+                        .submit(() -> {
+                            ArtifactVersion version = trees("ben")
+                                    .push(
+                                            PushRequest.of(other, PushTarget.parse("other"))
+                                                    .build(),
+                                            NOBODY)
+                                    .version();
+                            agents.agent("ben").fetch(TreeAgents.request(version, folder.resolve("got")), NOBODY);
+                            return folder.resolve("got/c.txt");
+                        });
+
+                await().until(commands::isDone);
+                assertThat(commands.get()).hasContent("sea");
+                assertThat(statusOf("ben").state()).isEqualTo(State.PENDING);
+            } finally {
+                succeeds("fsfreeze", "--unfreeze", disk);
+            }
+            await().until(() -> Files.notExists(Path.of(disk, "docs/a.txt")));
+        } finally {
+            agents.stop("ben");
+            succeeds("umount", "-l", disk);
+        }
+    }
+}
