@@ -127,19 +127,23 @@ class SyncGuardsTest extends SyncFixture {
     }
 
     @Test
-    void an_ignore_file_applies_only_to_new_paths() throws Exception {
+    void a_line_stops_synced_paths_too_and_every_member_keeps_its_files() throws Exception {
         shareWithBen();
         save("ben", ScanOptions.IGNORE_FILE, "sub/\n*.txt\n");
+        save("ben", "a.txt", "Ben's password");
         awaitFile("anna", ScanOptions.IGNORE_FILE, "sub/\n*.txt\n");
-        awaitEqual(PAIR);
 
         save("anna", "sub/new.md", "ignored");
-        save("anna", "new.txt", "ignored");
-        save("anna", "sub/b.txt", "edited");
+        save("anna", "sub/b.txt", "Anna's password");
+        save("anna", "later.md", "synced");
 
-        awaitFile("ben", "sub/b.txt", "edited");
-        await().until(() -> statusOf("ben").state() == State.CURRENT);
-        assertThat(filesOf("ben")).containsOnlyKeys(ScanOptions.IGNORE_FILE, "a.txt", "sub/b.txt");
+        awaitFile("ben", "later.md", "synced");
+        for (String machine : PAIR) await().until(() -> statusOf(machine).state() == State.CURRENT);
+        assertThat(filesOf("anna")).containsEntry("a.txt", "first").containsEntry("sub/b.txt", "Anna's password");
+        assertThat(filesOf("ben"))
+                .containsOnlyKeys(ScanOptions.IGNORE_FILE, "a.txt", "later.md", "sub/b.txt")
+                .containsEntry("a.txt", "Ben's password")
+                .containsEntry("sub/b.txt", "bee");
     }
 
     @Test

@@ -17,10 +17,14 @@ public enum SyncMark {
     CONFIRMED,
 
     /** A sync has replaced entries that it could not get. A member that has such an entry publishes it again. */
-    UNSEEN;
+    UNSEEN,
+
+    /** A sync has removed entries because an ignore file names them. Every member keeps its files of them. */
+    IGNORED;
 
     private static final String CONFIRMED_VALUE = "confirmed";
     private static final String UNSEEN_VALUE = "unseen";
+    private static final String IGNORED_VALUE = "ignored";
 
     public static SyncMark in(Map<String, String> attributes) {
         String value = attributes.get(TreeRequest.SYNC_ATTRIBUTE);
@@ -28,6 +32,7 @@ public enum SyncMark {
             case null -> NONE;
             case CONFIRMED_VALUE -> CONFIRMED;
             case UNSEEN_VALUE -> UNSEEN;
+            case IGNORED_VALUE -> IGNORED;
             default -> AUTOMATIC;
         };
     }
@@ -38,6 +43,7 @@ public enum SyncMark {
             case AUTOMATIC -> Map.of(TreeRequest.SYNC_ATTRIBUTE, "1");
             case CONFIRMED -> Map.of(TreeRequest.SYNC_ATTRIBUTE, CONFIRMED_VALUE);
             case UNSEEN -> Map.of(TreeRequest.SYNC_ATTRIBUTE, UNSEEN_VALUE);
+            case IGNORED -> Map.of(TreeRequest.SYNC_ATTRIBUTE, IGNORED_VALUE);
         };
     }
 }

@@ -101,6 +101,11 @@ public final class DiskFolder implements Folder {
         parts.review.forget();
     }
 
+    @Override
+    public boolean isListed(String path, boolean isFolder) throws IOException {
+        return rules.lists(path, isFolder);
+    }
+
     /** Whether a path lies in a folder that is left out. The table knows only the top of that, so the rest needs no events. */
     public boolean isUnwatched(String path, Predicate<String> isTracked) {
         try {

@@ -19,7 +19,14 @@ public interface Folder {
      */
     Local examine(PathRow row);
 
-    /** Makes {@link #examine} read the ignore files again. */
+    /**
+     * Whether a line of an ignore file names a path, or a folder above it. The path need not exist.
+     *
+     * @throws IOException naming the cause, if an ignore file above the path cannot be used
+     */
+    boolean isListed(String path, boolean isFolder) throws IOException;
+
+    /** Makes {@link #examine} and {@link #isListed} read the ignore files again. */
     void forgetRules();
 
     /** The names in a folder, which is empty for the root. */

@@ -60,6 +60,7 @@ final class Incoming implements Tag.Reader {
         for (int at = 0; at < edits.size(); at++) {
             Edit edit = edits.get(at);
             PathRow row = withHead(table.get(edit.path()), heads.get(at));
+            if (version.mark() == SyncMark.IGNORED && edit.next() == null) row = kept(row);
             table.put(table.agreed(
                     guardedIfIgnored(isOwn ? afterOwn(row, edit, version) : afterForeign(row, edit, version))));
         }
@@ -77,6 +78,11 @@ final class Incoming implements Tag.Reader {
         boolean isBack = !row.head().exists() && base.has(head.entry()) && base.version() < head.version();
         boolean isUntouched = row.disk().has(head.entry()) || Moves.isSameFile(row, row);
         return row.withHead(head).with(isBack && !isUntouched ? Base.NONE : row.base());
+    }
+
+    /** The file of an entry that a line has removed stays, with a guard. The line may not be here yet, and may have gone again. */
+    private static PathRow kept(PathRow row) {
+        return row.with(Base.NONE).with(PathRow.Hold.NONE).with(Local.UNSEEN).guarded(true);
     }
 
     private Revision headAfter(Edit edit, Tag.Version version, Set<String> moveSources) {
@@ -137,7 +143,7 @@ final class Incoming implements Tag.Reader {
                     .filter(row -> row.disk().exists())
                     .forEach(row -> table.put(row.with(PathRow.Hold.CONFIRMED)));
             table.update(_ -> state.counting(isOwn ? Deletions.NONE : state.sent(), Deletions.NONE));
-        } else if (isOwn) {
+        } else if (isOwn && version.mark() != SyncMark.IGNORED) {
             table.update(_ -> state.counting(state.sent().after(edits, member.limits(), nowMillis), state.received()));
         } else if (version.mark() == SyncMark.NONE && !version.isRollback()) {
             BooleanSupplier leavesNoFile = () -> Deletions.isEmptiedBy(edits, former.files());

@@ -163,16 +163,21 @@ final class Moves {
             if (!row.disk().exists()) continue;
             Local disk = row.path().equals(move.from) ? moved : row.disk();
             table.put(row.with(Local.ABSENT).guarded(false));
-            table.put(table.get(move.apply(row.path()))
-                    .with(disk.isBlockedBy(Obstacle.Reason.IGNORED) ? Local.UNSEEN : disk));
+            // A guard would go if an outdated row agreed with the head.
+            PathRow target = table.get(move.apply(row.path()));
+            table.put(
+                    target.with(disk.isBlockedBy(Obstacle.Reason.IGNORED) || target.isGuarded() ? Local.UNSEEN : disk));
         }
         return outcome;
     }
 
     /** Ignored files go along, and their new paths may not be ignored. The guards have to outlast a crash. */
     void guardTargets(Move move) {
+        Scanner scanner = new Scanner(table, folder);
+        folder.forgetRules(); // the event for a line may be late
         List<PathRow> targets = table.subtree(move.from).stream()
-                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED) || row.isGuarded())
+                .filter(row ->
+                        row.disk().isBlockedBy(Obstacle.Reason.IGNORED) || row.isGuarded() || scanner.mayBeListed(row))
                 .map(row -> table.get(move.apply(row.path())))
                 .filter(target -> !target.isGuarded() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED))
                 .toList();

@@ -115,7 +115,10 @@ record OwnMoves(PathTable table, Folder folder) {
         Moves moves = new Moves(table, folder);
         Stream.concat(displaced.stream(), rows.stream())
                 .filter(row -> row.base().revision().isFolder() || row.disk().isFolder())
-                .flatMap(row -> Stream.concat(from(row).stream(), to(row).stream()))
+                // The inode is enough here, since a folder may have only ignored files.
+                .flatMap(row -> Stream.concat(
+                        table.arrivalsOf(row).map(arrival -> new Move(row.path(), arrival.path())),
+                        table.sourcesOf(row).map(source -> new Move(source.path(), row.path()))))
                 .distinct()
                 .toList()
                 .forEach(moves::guardTargets);

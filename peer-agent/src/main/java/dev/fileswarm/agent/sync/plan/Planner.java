@@ -43,7 +43,8 @@ final class Planner {
         PathEntry head = row.head().entry();
         if (disk.obstacle() != null)
             return switch (disk.obstacle().reason()) {
-                case IGNORED -> row.isTracked() ? Step.LOOK : Step.NONE;
+                case IGNORED ->
+                    row.isSettled() ? Step.NONE : row.isTracked() && !disk.isListed() ? Step.LOOK : Step.WAIT;
                 case UNSEEN -> Step.LOOK;
                 case UNREAD -> Step.READ;
                 default -> Step.WAIT;

@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
  *   <li>A large deletion spreads only if a person confirms it.
  *   <li>A member that takes a part deletes nothing for lacking it, and gives up only files that another member keeps.
  *   <li>Ignored files and a reader's edits stay on their machine.
+ *   <li>A path that an ignore file names leaves the tag, and every member keeps its file. What is written after the line stays local.
  * </ul>
  *
  * <p>It may be killed at any moment. After a failure of its storage, the caller has to start a new one from the last commit.
@@ -102,6 +103,7 @@ public final class Replica {
 
     public void become(Role next) {
         if (next == role) return;
+        if (role == Role.READER) retry(Obstacle.Reason.UNSELECTED); // a writer removes the entries that its lines name
         role = next;
         Stream.of(Obstacle.Reason.UNPUBLISHED, Obstacle.Reason.STAYS_LOCAL, Obstacle.Reason.NO_SOURCE)
                 .forEach(this::retry);

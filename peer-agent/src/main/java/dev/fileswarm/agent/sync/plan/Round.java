@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Plans some due rows, publishes at most one change, and places what is ready. Each row ends settled, parked with a reason, or due again.
  *
- * <p>Moves go first, in a change of their own. So do reverts, because that change is marked as made without having seen what it replaces.
+ * <p>Moves go first, in a change of their own. So do reverts and the removals of {@link Screening}, because those changes are marked.
  */
 @NullMarked
 final class Round {
@@ -69,8 +69,15 @@ final class Round {
         if (lookAtUnseen(rows)) return true;
         if (ownMoves.lookForTargets(rows)) rows = dueRows();
         if (role == Replica.Role.WRITER) ownMoves.draft(rows, draft);
-        if (!draft.isEmpty()) return publish(draft, SyncMark.AUTOMATIC);
+        if (!draft.isEmpty()) {
+            Moves.Move.in(draft.edits()).stream()
+                    .filter(move -> table.get(move.from()).head().isFolder())
+                    .forEach(moves::guardTargets);
+            return publish(draft, SyncMark.AUTOMATIC);
+        }
         ownMoves.leaveUnpublished(rows, role == Replica.Role.HELD_UP_WRITER);
+        rows = new Screening(member, role).sift(rows, draft);
+        if (!draft.isEmpty()) return publish(draft, SyncMark.IGNORED);
         hasOnlyRead = mayOnlyRead && role == Replica.Role.WRITER && readNew(rows);
         if (hasOnlyRead) return true;
         plan(rows);

@@ -6,9 +6,11 @@ import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.agent.sync.table.Revision;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,8 +30,7 @@ record Scanner(PathTable table, Folder folder) {
      */
     Optional<String> look(String path, boolean isDeep) {
         PathRow row = table.above(path).stream()
-                .filter(above ->
-                        !above.disk().isOpenFolder() || !folder.examine(above).equals(above.disk()))
+                .filter(above -> !above.disk().isOpenFolder() || !find(above).equals(above.disk()))
                 .findFirst()
                 .orElseGet(() -> table.get(path));
         boolean isListed = examine(row, isDeep);
@@ -47,7 +48,22 @@ record Scanner(PathTable table, Folder folder) {
         for (String path : paths) {
             if (Stream.iterate(path, above -> !above.isEmpty(), TreePaths::parent)
                     .anyMatch(listed::contains)) continue;
+            Local former = table.get(path).disk();
             look(path, /* isDeep= */ false).ifPresent(listed::add);
+            // The row of an ignored file does not show that the file has changed.
+            if (ScanOptions.isIgnoreFile(TreePaths.name(path))
+                    && (former.isBlockedBy(Obstacle.Reason.IGNORED)
+                            || !former.equals(table.get(path).disk()))) lookAgainAt(TreePaths.parent(path));
+        }
+    }
+
+    /** Examines all paths in a folder whose rules have changed. */
+    private void lookAgainAt(String path) {
+        try {
+            if (path.isEmpty()) lookAtAll();
+            else look(path, /* isDeep= */ true);
+        } catch (IOException e) {
+            // The next step fails on a folder that cannot be read, and a round applies the rules to each row anyway.
         }
     }
 
@@ -74,7 +90,7 @@ record Scanner(PathTable table, Folder folder) {
         PathRow row = table.get(path);
         if (row.disk().exists() && !row.disk().isOpenFolder() && !row.disk().isBlockedBy(Obstacle.Reason.UNSEEN))
             return true;
-        Local found = folder.examine(row);
+        Local found = find(row);
         boolean isOther = found.isBlockedBy(Obstacle.Reason.UNREAD)
                 && table.sourcesOf(row.with(found)).findAny().isEmpty();
         if (!found.exists() || isOther || found.equals(row.disk())) return found.exists();
@@ -106,9 +122,43 @@ record Scanner(PathTable table, Folder folder) {
         examineChildren("", folder.list(""), /* isDeep= */ true);
     }
 
+    /** Says what is at a path. The folder leaves out only new paths, and a line leaves out a synced one too. */
+    private Local find(PathRow row) {
+        Local found = folder.examine(row);
+        if (!found.exists() || !row.isTracked()) return found;
+        try {
+            return isListed(row) ? row.disk().ignored(Obstacle.LISTED, found.isFolder(), found.identity()) : found;
+        } catch (IOException e) {
+            return Local.blocked(obstacleOf(e), found.isFolder(), Local.NO_IDENTITY);
+        }
+    }
+
+    /** Whether a line names a row's entry. An ignore file goes on travelling as long as its folder does, so that it can be corrected. */
+    boolean isListed(PathRow row) throws IOException {
+        String parent = TreePaths.parent(row.path());
+        if (ScanOptions.isIgnoreFile(TreePaths.name(row.path())))
+            return !parent.isEmpty() && folder.isListed(parent, /* isFolder= */ true);
+        Revision entry = row.head().exists() ? row.head() : row.base().revision();
+        return folder.isListed(
+                row.path(), entry.exists() ? entry.isFolder() : row.disk().isFolder());
+    }
+
+    /** Whether a line names a row's entry, or may do so in an ignore file that cannot be used. */
+    boolean mayBeListed(PathRow row) {
+        try {
+            return isListed(row);
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    static Obstacle obstacleOf(IOException unusableRules) {
+        return Obstacle.Reason.UNREADABLE.with(String.valueOf(unusableRules.getMessage()));
+    }
+
     /** Returns whether it has listed a folder. */
     private boolean examine(PathRow known, boolean isDeep) {
-        Local found = folder.examine(known);
+        Local found = find(known);
         PathRow row = found.exists() && isIgnoredButForItsHead(known) ? known.guarded(true) : known;
         if (!found.isOpenFolder() || (!isDeep && found.equals(row.disk()))) {
             observe(row, found);
@@ -150,27 +200,35 @@ record Scanner(PathTable table, Folder folder) {
         set(row, found);
         boolean isIgnored = found.isBlockedBy(Obstacle.Reason.IGNORED);
         if (found.isOpenFolder() || (found.obstacle() != null && !isIgnored)) return;
-        table.below(row.path())
-                .filter(inner -> !isIgnored || !inner.isTracked())
-                .forEach(inner -> set(inner, Local.ABSENT));
+        table.below(row.path()).forEach(inner -> {
+            Local disk = inner.disk();
+            if (!isIgnored || !inner.isTracked()) set(inner, Local.ABSENT);
+            else if (found.isListed() && disk.exists())
+                set(inner, disk.ignored(Obstacle.LISTED, disk.isFolder(), disk.identity()));
+        });
     }
 
-    /** An ignored file that has vanished keeps a guard until the next planning, since it may have been moved with its folder. */
+    /**
+     * A file that a line names has a guard, which stays when the line goes. An ignored file that has vanished keeps a guard until the next
+     * planning, since it may have been moved with its folder.
+     */
     private void set(PathRow row, Local found) {
         boolean hasVanished = row.disk().isBlockedBy(Obstacle.Reason.IGNORED)
                 && (!found.exists() || table.isBelowDisplaced(row.path()));
-        boolean isGuarded = !found.isBlockedBy(Obstacle.Reason.IGNORED) && (row.isGuarded() || hasVanished);
+        boolean isGuarded =
+                found.isBlockedBy(Obstacle.Reason.IGNORED) ? found.isListed() : row.isGuarded() || hasVanished;
         table.put(table.agreed(row.with(found).guarded(isGuarded)));
         table.commitIfLarge();
     }
 
     /** Call this before the sync changes a path. A colleague's patterns must not publish what this machine's user has kept local. */
     void aboutToChange(String path) {
-        if (!TreePaths.name(path).equals(ScanOptions.IGNORE_FILE)) return;
+        if (!ScanOptions.isIgnoreFile(TreePaths.name(path))) return;
         lookForArrivalsBelow(TreePaths.parent(path));
-        table.below(TreePaths.parent(path))
+        List<PathRow> ignored = table.below(TreePaths.parent(path))
                 .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
-                .forEach(row -> table.put(row.with(Local.UNSEEN).guarded(true)));
-        table.commit(/* isDurable= */ true);
+                .toList();
+        ignored.forEach(row -> table.put(row.with(Local.UNSEEN).guarded(true)));
+        if (!ignored.isEmpty()) table.commit(/* isDurable= */ true);
     }
 }

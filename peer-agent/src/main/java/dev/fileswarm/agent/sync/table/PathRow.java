@@ -55,7 +55,7 @@ public record PathRow(
         return new PathRow(path, head, base, disk, isGuarded, hold, next);
     }
 
-    /** Whether the path is synced, so that the rules for ignoring no longer apply to it. */
+    /** Whether the path is synced, so that only a line of an ignore file can leave it out. */
     public boolean isTracked() {
         return head.exists() || base.exists();
     }
@@ -93,7 +93,8 @@ public record PathRow(
 
     /** Whether nothing is to be done. */
     public boolean isSettled() {
-        if (disk.isBlockedBy(Obstacle.Reason.IGNORED)) return !isTracked();
+        if (disk.isBlockedBy(Obstacle.Reason.IGNORED))
+            return !isTracked() && !Obstacle.UNANSWERED.equals(disk.obstacle());
         return disk.has(head.entry()) && disk.has(base.entry()) && !base.isDoubted() && !isGuarded && !isDisplaced();
     }
 

@@ -105,8 +105,20 @@ public final class PathTable implements TreeState {
 
     /** Whether this machine takes a path. It takes every ignore file, since it would otherwise publish what that leaves out. */
     public boolean selects(PathRow row) {
+        String name = TreePaths.name(row.path());
         return filter.selects(row.path(), row.head().isFolder())
-                || TreePaths.name(row.path()).equals(ScanOptions.IGNORE_FILE);
+                || name.equals(ScanOptions.IGNORE_FILE)
+                || (name.equals(ScanOptions.GITIGNORE) && keepsFolder(TreePaths.parent(row.path())));
+    }
+
+    /** Most projects have a {@code .gitignore}, so a part takes only those of the folders that it has. */
+    private boolean keepsFolder(String folder) {
+        return folder.isEmpty()
+                || (get(folder).disk().isOpenFolder()
+                        && (!state.isNarrowing()
+                                || below(folder)
+                                        .anyMatch(row -> filter.selects(
+                                                row.path(), row.head().isFolder()))));
     }
 
     public void commit(boolean isDurable) {
@@ -159,6 +171,24 @@ public final class PathTable implements TreeState {
         keys.stream().filter(key -> !formerKeys.contains(key)).forEach(storage::addKey);
         if (row.equals(PathRow.empty(row.path()))) storage.remove(row.path());
         else storage.put(row);
+        if (ScanOptions.isIgnoreFile(TreePaths.name(row.path()))) wakeAround(former, row);
+        String gitignore = row.path() + "/" + ScanOptions.GITIGNORE;
+        if (row.disk().isOpenFolder()
+                && !former.disk().isOpenFolder()
+                && get(gitignore).waiting() != null) makeDue(gitignore);
+    }
+
+    /** The paths in the folder of an ignore file may wait for its next state, and its lines may name those that wait for anything else. */
+    private void wakeAround(PathRow former, PathRow file) {
+        String folder = TreePaths.parent(file.path());
+        String inside = folder.isEmpty() ? "" : folder + "/";
+        boolean hasChanged = !file.disk().equals(former.disk());
+        for (Obstacle.Reason reason :
+                hasChanged ? List.of(Obstacle.Reason.values()) : List.of(Obstacle.Reason.DEPENDS)) {
+            pathsAfter(prefixOf(reason) + inside)
+                    .filter(rest -> hasChanged || !ScanOptions.isIgnoreFile(rest))
+                    .forEach(rest -> makeDue(inside + rest));
+        }
     }
 
     private static List<String> keysOf(PathRow row) {

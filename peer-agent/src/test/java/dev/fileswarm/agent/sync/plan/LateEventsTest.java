@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.protocol.chain.PathEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,18 +60,20 @@ class LateEventsTest extends TeamFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void it_gets_a_local_conflict_name_when_the_colleague_publishes_its_name(boolean hasUnreadableRules) {
+        team.write(anna, "b/secret");
         ben.holdUp(true);
-        team.write(ben, ScanOptions.IGNORE_FILE);
+        team.put(ben, "a", PathEntry.FOLDER);
         team.settle();
-        saveUnnoticed("tmp");
-        team.write(anna, "tmp");
+        saveUnnoticed("a/secret");
+        team.move(anna, "b", "a");
         ben.hasUnreadableRules = hasUnreadableRules;
         team.settle();
         ben.hasUnreadableRules = false;
         ben.holdUp(false);
-        notice("tmp");
+        ben.replica.lookAtAll();
+        notice("a/secret");
 
-        assertThat(folderOf(ben)).contains("tmp=#6, tmp (conflict, ben)=#5");
+        assertThat(folderOf(ben)).contains("a/secret (conflict, ben)=#5");
         assertThat(tag()).doesNotContain("#5");
     }
 }

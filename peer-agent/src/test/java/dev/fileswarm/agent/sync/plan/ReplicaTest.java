@@ -95,16 +95,16 @@ class ReplicaTest extends TeamFixture {
 
     @Test
     void an_ignored_file_whose_name_a_colleague_publishes_gets_a_local_conflict_name() {
-        team.write(ben, ScanOptions.IGNORE_FILE);
-        team.write(ben, "tmp");
-        team.write(anna, "tmp");
+        team.write(anna, "b/secret");
+        team.write(ben, "a/secret");
         ben.holdUp(true);
-        workAlone(ben);
+        team.settle();
+        team.move(anna, "b", "a");
         team.settle();
         ben.holdUp(false);
         team.settle();
 
-        assertThat(folderOf(ben)).contains("tmp=#6, tmp (conflict, ben)=#5");
+        assertThat(folderOf(ben)).contains("a/secret=#4, a/secret (conflict, ben)=#5");
         assertThat(tag()).doesNotContain("#5");
     }
 

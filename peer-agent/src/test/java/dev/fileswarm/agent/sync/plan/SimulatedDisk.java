@@ -79,8 +79,13 @@ class SimulatedDisk {
         return name.startsWith("_")
                 || path.equals("a/secret")
                 || ConflictNames.isOne(name)
-                || (name.equals("tmp") && nodes.containsKey(ScanOptions.IGNORE_FILE))
+                || isListed(path)
                 || isIgnored(TreePaths.parent(path));
+    }
+
+    /** Whether the line of the ignore file names a path, or a folder above it. */
+    boolean isListed(String path) {
+        return nodes.containsKey(ScanOptions.IGNORE_FILE) && ("/" + path + "/").contains("/tmp/");
     }
 
     /** Writes a file in place if it can, and replaces anything else. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.PathSelection;
@@ -71,6 +70,10 @@ class SimulatedMachine implements Folder, Tag, Sources {
     final Map<String, PathRow> reads = new LinkedHashMap<>();
     private final Set<ContentId> cache = new HashSet<>();
     final Map<ContentId, Supply> supplies = new LinkedHashMap<>();
+
+    /** The paths that this run has seen leave the tag because of a line. */
+    private final Set<String> leftTheTag = new HashSet<>();
+
     private ChainPosition.Parent kept;
     private ChainPosition.Parent keptElsewhere;
     private boolean hasWaitedAMinute;
@@ -126,6 +129,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
         storage.crash();
         replica = null;
         keptElsewhere = null;
+        leftTheTag.clear();
         reads.clear();
         supplies.values().removeIf(supply -> supply != Supply.READY);
         callsToKill = -1;
@@ -159,7 +163,6 @@ class SimulatedMachine implements Folder, Tag, Sources {
     boolean hearEvents() {
         List<String> paths = List.copyOf(disk.events);
         disk.events.clear();
-        if (paths.contains(ScanOptions.IGNORE_FILE)) replica.lookAtAll();
         replica.look(paths);
         return !paths.isEmpty();
     }
@@ -313,6 +316,12 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     @Override
+    public boolean isListed(String path, boolean isFolder) throws IOException {
+        if (hasUnreadableRules) throw new IOException("cannot use the ignore file");
+        return !hasStaleRules && disk.isListed(path);
+    }
+
+    @Override
     public Local examine(PathRow row) {
         SimulatedDisk.Node node = disk.nodes.get(row.path());
         if (node == null) return Local.ABSENT;
@@ -320,7 +329,8 @@ class SimulatedMachine implements Folder, Tag, Sources {
             return Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), Local.NO_IDENTITY);
         if (!row.isTracked() && !hasStaleRules && disk.isIgnored(row.path())) {
             disk.contents(row.path()).forEach(content -> team.sawIgnored(this, content));
-            return Local.blocked(Obstacle.Reason.IGNORED.alone(), node.isFolder(), node.identity());
+            Obstacle cause = disk.isListed(row.path()) ? Obstacle.LISTED : Obstacle.Reason.IGNORED.alone();
+            return Local.blocked(cause, node.isFolder(), node.identity());
         }
         return switch (node.trouble()) {
             case UNREADABLE -> Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), node.identity());
@@ -387,6 +397,10 @@ class SimulatedMachine implements Folder, Tag, Sources {
         if (next instanceof PathEntry.File file)
             assertThat(supplies.get(file.content())).isEqualTo(Supply.READY);
 
+        if (next == null && former != null && !former.isFolder())
+            assertThat(disk.isListed(row.path()) || leftTheTag.contains(row.path()))
+                    .as("whether %s deletes %s, which a line has named", name, row.path())
+                    .isFalse();
         team.log("  " + name + " places " + row.path() + " = " + SimulatedTeam.describe(next));
         disk.contents(row.path())
                 .forEach(content ->
@@ -446,7 +460,23 @@ class SimulatedMachine implements Folder, Tag, Sources {
     public void read(PathTable known, Reader reader) throws IOException, InterruptedException {
         mayBeKilled();
         if (team.isTrackerAway) throw new IOException("the tracker is away");
-        team.tracker.read(known, reader, team::skipped);
+        Reader noting = new Reader() {
+            @Override
+            public void snapshot(Snapshot snapshot) throws IOException {
+                leftTheTag.clear();
+                reader.snapshot(snapshot);
+            }
+
+            @Override
+            public void version(Version version) throws IOException, InterruptedException {
+                for (Edit edit : version.edits()) {
+                    if (version.mark() == SyncMark.IGNORED && edit.next() == null) leftTheTag.add(edit.path());
+                    else leftTheTag.remove(edit.path());
+                }
+                reader.version(version);
+            }
+        };
+        team.tracker.read(known, noting, team::skipped);
     }
 
     @Override

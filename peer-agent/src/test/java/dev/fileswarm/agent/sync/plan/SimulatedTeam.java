@@ -41,7 +41,7 @@ final class SimulatedTeam {
     /** The contents that no user has replaced or deleted. */
     final Set<ContentId> alive = new LinkedHashSet<>();
 
-    /** The contents that a machine has found ignored, and that its user has not made visible. */
+    /** The contents that a machine has found ignored or that were written after a line, and that its user has not made visible. */
     private final Map<ContentId, SimulatedMachine> secrets = new HashMap<>();
 
     private final Map<ContentId, Set<SimulatedMachine>> movers = new HashMap<>();
@@ -117,6 +117,7 @@ final class SimulatedTeam {
         PathEntry.File file = machine.disk.fileOf(++writes);
         put(machine, path, file);
         alive.add(file.content());
+        if (machine.disk.isListed(path)) secrets.put(file.content(), machine);
         return file;
     }
 
@@ -287,6 +288,7 @@ final class SimulatedTeam {
         for (SimulatedMachine machine : running().toList()) {
             assertStatusIsTrue(machine);
             machine.table.below("").filter(row -> row.waiting() != null).forEach(row -> {
+                if (!machine.isWriter && machine.disk.isListed(row.path())) return; // a reader's own line
                 assertThat(row.waiting().reason())
                         .as("%s on %s", row.path(), machine.name)
                         .isIn(HARMLESS);
