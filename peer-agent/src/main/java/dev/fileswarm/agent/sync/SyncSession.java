@@ -98,6 +98,7 @@ final class SyncSession implements AutoCloseable {
     private final StoredTable file;
     private final PathTable table;
     private final Replica replica;
+    private final FolderActions local;
     private final ChainTag tag;
     private final DiskFolder disk;
     private final FileReads reads;
@@ -160,6 +161,7 @@ final class SyncSession implements AutoCloseable {
                             limits,
                             InstantSource.system()),
                     role(/* isHeldUp= */ false));
+            this.local = new FolderActions(table, replica, disk);
             dispatchFetches();
             isOpen = true;
         } finally {
@@ -225,10 +227,8 @@ final class SyncSession implements AutoCloseable {
     }
 
     private void look(List<String> paths) {
-        if (!paths.isEmpty()) disk.forgetRules();
         chronicle.touched(paths);
-        if (paths.contains(RecentChanges.ALL)) replica.lookAtAll();
-        else replica.look(paths);
+        local.look(paths);
     }
 
     void audit() {
@@ -274,8 +274,7 @@ final class SyncSession implements AutoCloseable {
     }
 
     void probeFiles() {
-        table.waitingFor(Obstacle.Reason.UNFINISHED).forEach(reads::add);
-        replica.retry(Obstacle.Reason.OPEN);
+        local.probeFiles();
     }
 
     void probeSources() throws IOException {
@@ -288,10 +287,9 @@ final class SyncSession implements AutoCloseable {
         dispatchFetches();
     }
 
-    /** No event says that a disk has room again, or that an ignore file was closed. */
     void retry(boolean isHeldUp) throws IOException {
         replica.become(role(isHeldUp));
-        long waiting = count(
+        long waiting = local.count(
                 Obstacle.Reason.FETCHING,
                 Obstacle.Reason.NO_SOURCE,
                 Obstacle.Reason.NO_ROOM,
@@ -300,18 +298,8 @@ final class SyncSession implements AutoCloseable {
         if (waiting > MAX_PROBED_PATHS && !retries.isDue()) return;
         retries.begin();
         retryFetches();
-        Stream.of(Obstacle.Reason.NOT_WRITABLE, Obstacle.Reason.NO_ROOM).forEach(replica::retry);
-        disk.forgetRules();
-        for (PathRow row : table.waitingFor(Obstacle.Reason.UNREADABLE).toList()) {
-            if (row.disk().isFolder() || row.disk().identity().equals(Local.NO_IDENTITY))
-                replica.look(List.of(row.path()));
-            else reads.add(row);
-        }
+        local.retry();
         retries.end(WorkBudget.Kind.WAITING, retryNanos);
-    }
-
-    private long count(Obstacle.Reason... reasons) {
-        return Stream.of(reasons).mapToLong(table::count).sum();
     }
 
     /** Tells the others that this machine has all of its version, if it has. */
@@ -327,15 +315,13 @@ final class SyncSession implements AutoCloseable {
         file.compact();
     }
 
-    void routine() {
+    void routine() throws IOException, InterruptedException {
         exchange.sources().refresh();
         askForTag();
-        Stream.of(
-                        Obstacle.Reason.NO_SOURCE,
-                        Obstacle.Reason.UNFINISHED,
-                        Obstacle.Reason.KEPT_BACK,
-                        Obstacle.Reason.LEFT_OVER)
-                .forEach(replica::retry);
+        local.routine();
+        // A program of another account may have written to a file that an update has replaced.
+        if (parts.recorder().journals().hasAbandoned(sync.folder()))
+            parts.recorder().recover(sync.folder(), this::tell);
     }
 
     /** Notes the versions that other members have had, and returns whether those include all changes of this machine. */
@@ -415,16 +401,7 @@ final class SyncSession implements AutoCloseable {
     }
 
     TableView view() {
-        TableState state = table.state();
-        return new TableView(
-                replica.hasWork(),
-                replica.hasCaughtUp(),
-                reads.hasSmallFiles(),
-                table.countVacated(),
-                state.sending(),
-                state.hasUnsent(),
-                state.isNarrowing(),
-                count(Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE) > 0);
+        return local.view(reads.hasSmallFiles());
     }
 
     SyncReport report(Task task, @Nullable String newOwnerKey) {

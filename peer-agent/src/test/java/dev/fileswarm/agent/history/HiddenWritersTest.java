@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.history;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.hash.StreamHasher;
@@ -18,17 +15,15 @@ import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.ForeignFiles;
 import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileIdentity;
-import dev.fileswarm.agent.platform.libc.Libc;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.File;
 import java.io.OutputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Ability.PROCESS_DETAILS)
 class HiddenWritersTest {
     private static final ArtifactId DOCS = ArtifactId.parse("anna/docs");
-    private static final int OTHER_ACCOUNT = 54_321;
-    private static final int CAP_LEASE = 1 << 28;
-    private static final int CAPABILITY_VERSION = 0x20080522;
 
     @TempDir
     Path folder;
@@ -65,7 +57,7 @@ class HiddenWritersTest {
 
     @BeforeEach
     void start() throws Throwable {
-        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: needs root");
+        ForeignFiles.refuseLeases();
         root = Files.createDirectory(folder.toRealPath().resolve("docs"));
         file = Files.writeString(root.resolve("log"), "first");
         former = new StreamHasher().hash(file);
@@ -73,26 +65,11 @@ class HiddenWritersTest {
         store = new HistoryStore(
                 home, HistorySize.DEFAULT, DiskRoom.withoutReserve(), InstantSource.system(), List::of);
         journals = new Journals(home);
-        allowLeasesOnForeignFiles(false);
-    }
-
-    /** Only this thread gives up the right, and so is told as little as an account other than root. */
-    private static void allowLeasesOnForeignFiles(boolean isAllowed) throws Throwable {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment header = arena.allocateFrom(JAVA_INT, CAPABILITY_VERSION, 0);
-            MemorySegment sets = arena.allocate(JAVA_INT, 6);
-            assertThat((int) Libc.link("capget", JAVA_INT, ADDRESS, ADDRESS).invokeExact(header, sets))
-                    .isZero();
-            int permitted = sets.getAtIndex(JAVA_INT, 1);
-            sets.setAtIndex(JAVA_INT, 0, isAllowed ? permitted : permitted & ~CAP_LEASE);
-            assertThat((int) Libc.link("capset", JAVA_INT, ADDRESS, ADDRESS).invokeExact(header, sets))
-                    .isZero();
-        }
     }
 
     @AfterEach
     void stop() throws Throwable {
-        allowLeasesOnForeignFiles(true);
+        ForeignFiles.allowLeases();
     }
 
     private void update() throws Exception {
@@ -139,7 +116,7 @@ class HiddenWritersTest {
 
     @Test
     void later_writes_become_a_conflict_copy_and_spare_history() throws Exception {
-        Files.setAttribute(file, "unix:uid", OTHER_ACCOUNT);
+        ForeignFiles.giveAway(file);
         try (OutputStream program = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
             update();
             lookAgain();
@@ -159,7 +136,7 @@ class HiddenWritersTest {
 
     @Test
     void a_former_file_that_stays_unchanged_for_a_week_goes() throws Exception {
-        Files.setAttribute(file, "unix:uid", OTHER_ACCOUNT);
+        ForeignFiles.giveAway(file);
         update();
         lookAgain();
         assertThat(names()).hasSize(2);

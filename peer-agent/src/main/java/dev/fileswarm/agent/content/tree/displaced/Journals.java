@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The journals of a home. There are none, unless an update is replacing files or was cut short at that. Thread-safe. */
@@ -60,11 +61,20 @@ public final class Journals {
 
     /** The targets of the updates that were cut short, and whose files history has yet to get. */
     public List<Path> abandonedTargets() throws IOException {
+        return abandonedTargets(terms -> terms.artifact() != null);
+    }
+
+    /** Whether a former update of this real path has left slots. */
+    public boolean hasAbandoned(Path target) throws IOException {
+        return abandonedTargets(_ -> true).contains(target);
+    }
+
+    private List<Path> abandonedTargets(Predicate<Journal.Terms> isMeant) throws IOException {
         List<Path> targets = new ArrayList<>();
         for (Path file : list()) {
             try {
                 Journal.Header header = locks.isHeld(file) ? null : Journal.headerOf(file);
-                if (header != null && header.terms().artifact() != null) targets.add(Path.of(header.target()));
+                if (header != null && isMeant.test(header.terms())) targets.add(Path.of(header.target()));
             } catch (NoSuchFileException e) {
                 // Its update has just finished.
             }

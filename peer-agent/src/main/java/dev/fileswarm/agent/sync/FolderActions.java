@@ -1,0 +1,72 @@
+package dev.fileswarm.agent.sync;
+
+import dev.fileswarm.agent.sync.disk.RecentChanges;
+import dev.fileswarm.agent.sync.plan.Folder;
+import dev.fileswarm.agent.sync.plan.Replica;
+import dev.fileswarm.agent.sync.state.TableView;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
+import dev.fileswarm.agent.sync.table.PathRow;
+import dev.fileswarm.agent.sync.table.PathTable;
+import dev.fileswarm.agent.sync.table.TableState;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The part of a sync's actions that needs only its table and its folder. It has no thread and no clock, so the simulation's stories run it
+ * too. Not thread-safe.
+ */
+@NullMarked
+public record FolderActions(PathTable table, Replica replica, Folder folder) {
+    /** Examines paths that may have changed. */
+    public void look(List<String> paths) {
+        if (!paths.isEmpty()) folder.forgetRules();
+        if (paths.contains(RecentChanges.ALL)) replica.lookAtAll();
+        else replica.look(paths);
+    }
+
+    /** No event says that a program has closed a file. */
+    public void probeFiles() {
+        table.waitingFor(Obstacle.Reason.UNFINISHED).forEach(folder::read);
+        replica.retry(Obstacle.Reason.OPEN);
+    }
+
+    /** No event says that a disk has room again, or that an ignore file was closed. */
+    public void retry() {
+        Stream.of(Obstacle.Reason.NOT_WRITABLE, Obstacle.Reason.NO_ROOM).forEach(replica::retry);
+        folder.forgetRules();
+        for (PathRow row : table.waitingFor(Obstacle.Reason.UNREADABLE).toList()) {
+            if (row.disk().isFolder() || row.disk().identity().equals(Local.NO_IDENTITY))
+                replica.look(List.of(row.path()));
+            else folder.read(row);
+        }
+    }
+
+    /** Plans the paths again whose obstacles may end with time, or by an answer elsewhere. */
+    public void routine() {
+        Stream.of(
+                        Obstacle.Reason.NO_SOURCE,
+                        Obstacle.Reason.UNFINISHED,
+                        Obstacle.Reason.KEPT_BACK,
+                        Obstacle.Reason.LEFT_OVER)
+                .forEach(replica::retry);
+    }
+
+    long count(Obstacle.Reason... reasons) {
+        return Stream.of(reasons).mapToLong(table::count).sum();
+    }
+
+    public TableView view(boolean isHashing) {
+        TableState state = table.state();
+        return new TableView(
+                replica.hasWork(),
+                replica.hasCaughtUp(),
+                isHashing,
+                table.countVacated(),
+                state.sending(),
+                state.hasUnsent(),
+                state.isNarrowing(),
+                count(Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE) > 0);
+    }
+}
