@@ -63,6 +63,9 @@ final class Chronicle implements AutoCloseable {
     /** So many of the last versions are searched for overwritten files that a kill has left in the cache. */
     private static final int MAX_RECOVERED_VERSIONS = 100;
 
+    /** History holds each version's paths in memory, so a large change does not wait for the hourly thinning. */
+    private static final int MIN_TRIMMING_EDITS = 500;
+
     private final SyncParts parts;
     private final HistoryStore history;
     private final SyncRecord sync;
@@ -98,8 +101,9 @@ final class Chronicle implements AutoCloseable {
         this.retryNanos = parts.clock().nanos();
         HistoryLog records = history.records(sync.artifact());
         this.modes = new FolderModes(sync.folder(), records.lastModes());
-        this.head = signedHead().map(ArtifactVersion::number).orElse(0L);
-        this.isBehind = records.lastModes() == null;
+        ArtifactVersion version = signedHead().orElse(null);
+        this.head = version == null ? 0 : version.number();
+        this.isBehind = version == null || records.lastModes() == null || !history.hasWhole(version);
         copy.findOriginalsIn(cache);
         if (!isBehind) readAllModes();
         submit(() -> recoverOverwritten(records));
@@ -122,7 +126,7 @@ final class Chronicle implements AutoCloseable {
         mayServeBodies |= !signed.tree().isChange();
         submit(() -> {
             if (isOwn) keepOverwritten(parent.number(), signed.scope().isPrivate(), edits);
-            history.trim();
+            if (edits.size() >= MIN_TRIMMING_EDITS) history.trim();
         });
     }
 
