@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record Loan(HistoryLog records, @Nullable Path index) {
+    /** A first sync publishes its files in several versions, of which all but the last have more paths than this. */
+    private static final int MIN_BULK_PATHS = 500;
+
     /** Reads the records that another machine has sent. Empty unless they are well-formed, and have a version of this artifact. */
     public static Optional<HistoryLog> read(Path file, ArtifactId artifact) throws IOException {
         try {
@@ -58,10 +61,11 @@ public record Loan(HistoryLog records, @Nullable Path index) {
         HistoryLog all = timeline.records();
         Deque<VersionStep> steps = new ArrayDeque<>();
         long leftBytes = maxBytes / 4; // the kept files take up to twice as much, and their JSON more than these texts
-        for (int position = all.steps().size() - 1; position >= 0; position--) {
+        int oldest = endOfFirstSync(all.steps());
+        for (int position = all.steps().size() - 1; position >= oldest; position--) {
             VersionStep step = all.steps().get(position);
             if (!step.version().tree().isChange() || step.version().number() < firstNumber) break;
-            Optional<VersionStep> linked = position == 0 ? Optional.empty() : timeline.linked(position);
+            Optional<VersionStep> linked = position == oldest ? Optional.empty() : timeline.linked(position);
             leftBytes -= linked.map(one -> (long) StoredJson.text(one).length()).orElse(0L);
             steps.addFirst(linked.orElse(step));
             if (linked.isEmpty() || leftBytes < 0) break;
@@ -88,5 +92,21 @@ public record Loan(HistoryLog records, @Nullable Path index) {
                 out.write(lines.next());
         }
         return files;
+    }
+
+    /**
+     * The position of the last large step of a first sync, which only adds paths, and ends within the hour that thinning merges. It is 0 if there is none.
+     * Those steps have lost no file, and would make each loan as large as the folder.
+     */
+    private static int endOfFirstSync(List<VersionStep> steps) {
+        int end = 0;
+        for (int position = 1; position < steps.size(); position++) {
+            VersionStep step = steps.get(position);
+            if (!step.leadsTo(steps.get(position - 1))
+                    || step.clockMillis() - steps.get(1).clockMillis() > Retention.HOUR_MILLIS
+                    || !step.undo().values().stream().allMatch(String::isEmpty)) break;
+            if (step.undo().size() > MIN_BULK_PATHS) end = position;
+        }
+        return end;
     }
 }

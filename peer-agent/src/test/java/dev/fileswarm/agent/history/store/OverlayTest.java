@@ -226,6 +226,22 @@ class OverlayTest {
         }
     }
 
+    @Test
+    void a_loan_begins_where_a_first_sync_has_ended() throws IOException {
+        for (String part : List.of("a", "b"))
+            save(IntStream.range(0, 600).boxed().collect(Collectors.toMap(number -> part + number, _ -> "new")));
+        save(Map.of("one more", "new"));
+        save(many(600, "changed"));
+
+        try (Timeline timeline = store.open(DOCS)) {
+            Loan.write(timeline, 0, 1 << 20, folder.resolve("loan"));
+        }
+
+        assertThat(Loan.read(folder.resolve("loan"), DOCS).orElseThrow().steps())
+                .map(step -> step.version().number() + ": " + step.undo().size())
+                .containsExactly("3: 0", "4: 1", "5: 600");
+    }
+
     @Seeds(3)
     void all_listed_versions_survive_thinning_erasing_pushes_and_restarts(long seed) throws IOException {
         Random random = new Random(seed);
