@@ -67,7 +67,10 @@ record VersionEntries(TreeIndex index, Map<String, String> changed, boolean owns
     }
 
     private Stream<TreeEntry> stored(String path) {
-        return Stream.concat(index.find(path).stream(), index.descendants(path));
+        Optional<TreeEntry> root = index.find(path);
+        return path.isEmpty() || root.orElse(null) instanceof TreeEntry.Folder
+                ? Stream.concat(root.stream(), index.descendants(path))
+                : root.stream();
     }
 
     /** Writes the entries at and below a path as an index. With an empty path, that is the index of the version. */
