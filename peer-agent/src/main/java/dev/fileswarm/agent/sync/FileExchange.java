@@ -21,7 +21,6 @@ import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.PathEntry;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.PeerKey;
-import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,10 @@ final class FileExchange implements AutoCloseable {
     private final Serving serving;
     private final SyncFetches fetches;
     private final SyncSources sources;
-    private volatile @Nullable Scope scope;
+    private final Served served = new Served();
+
+    /** The other copies of the artifact on this machine. */
+    private volatile FileSource others = _ -> Optional.empty();
 
     /** @param onSupply hears of each content whose supply has changed, on any thread */
     FileExchange(
@@ -69,7 +71,7 @@ final class FileExchange implements AutoCloseable {
         this.cache = cache;
         this.lender =
                 new Lender(sync.artifact(), parts.history(), host.saved().home().resolve("lent"), new LoanTerms());
-        this.serving = new Serving(sync.artifact(), parts.transfers(), parts.hashes(), new Served());
+        this.serving = new Serving(sync.artifact(), parts.transfers(), parts.hashes(), served);
         this.fetches = new SyncFetches(new SyncFetches.Parts(
                 new Staging(sync.folder()),
                 timing,
@@ -93,7 +95,7 @@ final class FileExchange implements AutoCloseable {
      * @param body the index of a version with a body, whose holders have files too; null if there is none
      */
     void dispatch(ArtifactVersion version, @Nullable ContentId body) {
-        scope = version.scope();
+        others = parts.library().filesOf(sync.artifact(), version.scope(), source -> !served.equals(source));
         fetches.dispatch(serving.follow(version.scope(), body));
     }
 
@@ -171,12 +173,9 @@ final class FileExchange implements AutoCloseable {
         } catch (IOException unreadable) {
             kept = Stream.empty();
         }
-        Stream<FileBytes> held = Optional.ofNullable(scope)
-                .flatMap(current ->
-                        parts.library().filesOf(sync.artifact(), current).find(content))
-                .stream();
-        return Stream.of(isInFolder ? findOnDisk(content, _ -> true).stream() : Stream.<FileBytes>empty(), held, kept)
-                .flatMap(places -> places);
+        Stream<FileBytes> held = cache.find(content).or(() -> others.find(content)).stream();
+        return Stream.concat(
+                isInFolder ? findOnDisk(content, _ -> true).stream() : Stream.empty(), Stream.concat(held, kept));
     }
 
     private List<Path> findSimilar(ContentId content) {

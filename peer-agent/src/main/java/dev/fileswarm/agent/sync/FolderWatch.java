@@ -2,6 +2,8 @@ package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.time.WorkBudget;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.swarm.serve.ChangeEvents;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
@@ -12,8 +14,6 @@ import dev.fileswarm.agent.sync.state.Event;
 import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.table.PathTable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -32,6 +32,9 @@ final class FolderWatch implements AutoCloseable {
     private final WorkBudget.Job audits;
     private final ChangeEvents events;
     private volatile boolean isClosed;
+
+    /** The events of one folder come in a row, and the rules judge them all alike. An outdated value only lets needless events through. */
+    private volatile String lastWatchedFolder = "";
 
     FolderWatch(
             Path root,
@@ -69,7 +72,14 @@ final class FolderWatch implements AutoCloseable {
         String path =
                 location.equals(root) ? RecentChanges.ALL : PathNames.current().treePath(root, location);
         if (path.startsWith(OwnFiles.SYNC_PREFIX)) return;
-        boolean hasVanished = Files.notExists(location, LinkOption.NOFOLLOW_LINKS) && isTracked(path);
+        boolean hasVanished;
+        try {
+            FileStatus found = FileStatus.ifExists(location);
+            if (changes.isOwn(path, found)) return;
+            hasVanished = found == null && isTracked(path);
+        } catch (IOException unreadable) {
+            hasVanished = false;
+        }
         if (hasVanished) changes.addVanished(path, System.nanoTime());
         else changes.add(path, System.nanoTime());
         host.tell(Event.News.PATH_TOUCHED);
@@ -78,7 +88,11 @@ final class FolderWatch implements AutoCloseable {
     private boolean isUnwatched(Path location) {
         if (location.equals(root)) return false;
         String path = PathNames.current().treePath(root, location);
-        return path.startsWith(OwnFiles.SYNC_PREFIX) || disk.isUnwatched(path, this::isTracked);
+        if (path.startsWith(OwnFiles.SYNC_PREFIX)) return true;
+        String folder = TreePaths.parent(path);
+        if (!folder.equals(lastWatchedFolder) && disk.isUnwatched(path, this::isTracked)) return true;
+        lastWatchedFolder = folder;
+        return false;
     }
 
     private boolean isTracked(String path) {

@@ -50,6 +50,10 @@ final class SyncDriver implements SyncSession.Host {
     @GuardedBy("this")
     private final SyncMachine machine;
 
+    /** When the driver's thread wakes by itself; null unless it sleeps. */
+    @GuardedBy("this")
+    private @Nullable Long wakesAt;
+
     SyncDriver(SyncParts parts, SavedSync saved, SyncedCopy copy, SyncTiming timing) {
         this.parts = parts;
         this.saved = saved;
@@ -85,7 +89,11 @@ final class SyncDriver implements SyncSession.Host {
             Optional<Task> task = machine.begin(System.nanoTime());
             if (task.isPresent()) return task.get();
             notifyAll();
-            TimeUnit.NANOSECONDS.timedWait(this, machine.nanosToNext(System.nanoTime()));
+            long now = System.nanoTime();
+            long sleepNanos = machine.nanosToNext(now);
+            wakesAt = now + sleepNanos;
+            TimeUnit.NANOSECONDS.timedWait(this, sleepNanos);
+            wakesAt = null;
         }
         return null;
     }
@@ -104,9 +112,12 @@ final class SyncDriver implements SyncSession.Host {
 
     @Override
     public synchronized void tell(Event event) {
-        machine.on(event, System.nanoTime());
+        long now = System.nanoTime();
+        machine.on(event, now);
         if (machine.isObsolete()) thread.interrupt();
-        notifyAll();
+        // Each of many files brings news, and most of that makes nothing due earlier.
+        if (!(event instanceof Event.News) || (wakesAt != null && machine.nanosToNext(now) < wakesAt - now))
+            notifyAll();
     }
 
     @Override

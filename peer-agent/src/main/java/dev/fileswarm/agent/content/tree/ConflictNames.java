@@ -53,7 +53,7 @@ public final class ConflictNames {
     }
 
     public static boolean isOfEitherKind(String name) {
-        return isOne(name) || isShared(name);
+        return name.contains(" (conflict") && (isOne(name) || isShared(name));
     }
 
     public static boolean isOne(String name) {

@@ -58,10 +58,20 @@ public final class TreePaths {
 
     /** The path with its last name in a form that all names share which differ from it only by case or normalization. */
     public static String folded(String path) {
+        if (isFolded(path)) return path;
         return child(
                 parent(path),
                 NameCollisions.folded(name(path), /* byCase= */ true, /* byNormalization= */ true)
                         .toLowerCase(Locale.ROOT));
+    }
+
+    /** Most names are ASCII without capitals. */
+    private static boolean isFolded(String path) {
+        for (int at = path.length() - 1; at >= 0 && path.charAt(at) != '/'; at--) {
+            char character = path.charAt(at);
+            if (character >= 0x80 || (character >= 'A' && character <= 'Z')) return false;
+        }
+        return true;
     }
 
     /** Quotes untrusted text for a message, escaping the characters that a terminal would act on. */

@@ -150,8 +150,14 @@ public final class Library {
 
     /** Finds files of an artifact by id, for this machine's own use. */
     public FileSource filesOf(ArtifactId artifact, Scope scope) {
+        return filesOf(artifact, scope, _ -> true);
+    }
+
+    /** The same among some of the sources. */
+    public FileSource filesOf(ArtifactId artifact, Scope scope, Predicate<FileSource> isAsked) {
         ContentId id = FileProvider.idOf(artifact, scope);
         return file -> fileSources(id, _ -> true).stream()
+                .filter(isAsked)
                 .flatMap(source -> source.find(file).stream())
                 .findFirst();
     }

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
+import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
@@ -87,6 +88,10 @@ public final class FileReads implements AutoCloseable {
         this.parts = parts;
         this.listener = listener;
         Stream.of(small, large).forEach(lane -> lane.thread.start());
+    }
+
+    RecentChanges changes() {
+        return parts.changes;
     }
 
     public void add(PathRow row) {
@@ -246,10 +251,12 @@ public final class FileReads implements AutoCloseable {
         FileStatus status = FileStatus.of(file, LinkOption.NOFOLLOW_LINKS);
         FileIdentity identity = status.identity();
         if (status.kind() != FileStatus.Kind.FILE) return Local.UNSEEN;
-        Optional<String> unfinished = awaitRest(row.path(), identity)
-                ? incomplete.reasonFor(file).filter(_ -> !parts.review.allowsUnfinished(row.path()))
-                : Optional.of(CHANGING);
-        if (Companions.isPending(file)) unfinished = Optional.of(Companions.PENDING_LOG);
+        boolean hasRested = awaitRest(row.path(), identity);
+        Optional<String> sign = hasRested ? incomplete.reasonFor(file) : Optional.of(CHANGING);
+        Optional<String> unfinished = sign.filter(_ -> !hasRested || !parts.review.allowsUnfinished(row.path()));
+        // No allowance publishes a database without its transactions.
+        if (WorkFiles.isLog(file) || (sign.isPresent() && WorkFiles.hasPendingLog(file)))
+            unfinished = Optional.of(WorkFiles.PENDING_LOG);
         if (unfinished.isPresent())
             return blocked(
                     Obstacle.Reason.UNFINISHED.with(unfinished.get()),

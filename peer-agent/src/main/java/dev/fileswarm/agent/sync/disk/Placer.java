@@ -3,9 +3,11 @@ package dev.fileswarm.agent.sync.disk;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.Modes;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Displacement;
 import dev.fileswarm.agent.content.tree.displaced.Expectation;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.history.Replacement;
@@ -67,6 +69,7 @@ final class Placer {
         Path source;
 
         FileIdentity identity = Local.NO_IDENTITY;
+        int mode;
         Folder.@Nullable Outcome refusal;
 
         Job(Folder.Placement placement) {
@@ -185,6 +188,7 @@ final class Placer {
         int mode = status.mode() & Modes.ALL;
         int wantedMode = file.isExecutable() ? mode | ((mode & READ_BITS) >> 2) : mode & ~(READ_BITS >> 2);
         if (!job.row.disk().exists()) wantedMode &= accessToFormerPath(file.content());
+        job.mode = wantedMode;
         if (wantedMode != mode) FileAccess.current().setPermissions(source, wantedMode);
     }
 
@@ -230,6 +234,9 @@ final class Placer {
 
     private void change(Job job, Displacement displacement, Set<String> folders) throws IOException {
         if (job.isNewFile()) {
+            // The event of an ignore file makes the sync look at the paths that it names.
+            if (!ScanOptions.isIgnoreFile(TreePaths.name(job.row.path())))
+                parts.reads().changes().expectOwn(job.row.path(), job.identity, job.mode);
             if (displacement.tryAdd(job.location, Objects.requireNonNull(job.source))) return;
             if (disk.statusOf(job.row.path()) != null) {
                 job.refusal = new Folder.Outcome.Stale();

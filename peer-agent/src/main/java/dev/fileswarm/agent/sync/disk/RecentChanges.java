@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.sync.disk;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.platform.files.FileIdentity;
+import dev.fileswarm.agent.platform.files.FileStatus;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the operating system's events, and knows how long each file has been changing. Takes the time in nanoseconds. Thread-safe. */
 @NullMarked
@@ -18,12 +22,21 @@ public final class RecentChanges {
     /** Beyond this, a walk is cheaper. */
     static final int MAX_PATHS = 100_000;
 
+    /** A few rounds' worth. */
+    private static final int MAX_PLACED_PATHS = 20_000;
+
     /** The path of an event that stands for any change. */
     public static final String ALL = "";
 
     private record Series(long firstNanos, long lastNanos) {}
 
+    private record Placed(FileIdentity identity, int mode) {}
+
     private final SyncTiming timing;
+
+    /** The new files of the sync itself whose events have not come yet, the oldest first. */
+    @GuardedBy("this")
+    private final SequencedMap<String, Placed> placed = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private final SequencedSet<String> untaken = new LinkedHashSet<>();
@@ -44,6 +57,24 @@ public final class RecentChanges {
 
     public RecentChanges(SyncTiming timing) {
         this.timing = timing;
+    }
+
+    /** Notes a file that the sync is about to put at a free path. */
+    synchronized void expectOwn(String path, FileIdentity identity, int mode) {
+        if (placed.size() == MAX_PLACED_PATHS) placed.pollFirstEntry();
+        placed.put(path, new Placed(identity.withoutChangeTime(), mode));
+    }
+
+    /**
+     * Whether an event only tells of a file that the sync has placed, and so needs no look. That holds for one event at most.
+     *
+     * @param found what the path has now; null if nothing
+     */
+    public synchronized boolean isOwn(String path, @Nullable FileStatus found) {
+        Placed expected = placed.remove(path);
+        return expected != null
+                && found != null
+                && expected.equals(new Placed(found.identity().withoutChangeTime(), found.mode() & Modes.ALL));
     }
 
     /** Notes a path that exists. If it has just vanished, an editor has saved it, and the sync need not wait any longer. */

@@ -35,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -77,7 +78,8 @@ public final class SyncFetches implements AutoCloseable {
             Function<ContentId, List<Path>> similar,
             Consumer<ContentId> onChange) {}
 
-    private static final class Want {
+    private final class Want {
+        private final AtomicLong countedBytes;
         volatile Sources.Supply supply = Sources.Supply.COMING;
 
         /** Since when it has had no source. */
@@ -86,6 +88,16 @@ public final class SyncFetches implements AutoCloseable {
         volatile boolean isRunning;
         volatile boolean isInFolder;
         volatile @Nullable Future<?> transfer;
+
+        Want(ContentId content) {
+            countedBytes = new AtomicLong(content.sizeBytes());
+            comingBytes.addAndGet(content.sizeBytes());
+        }
+
+        /** Call this when it is no longer coming. A second call does nothing. */
+        void uncount() {
+            comingBytes.addAndGet(-countedBytes.getAndSet(0));
+        }
     }
 
     private final Parts parts;
@@ -96,6 +108,9 @@ public final class SyncFetches implements AutoCloseable {
     private final Semaphore batches = new Semaphore(2, /* fair= */ true);
     private final Semaphore largeFiles = new Semaphore(3, /* fair= */ true);
     private final AtomicInteger running = new AtomicInteger();
+    /** The size of the contents that are coming. */
+    private final AtomicLong comingBytes = new AtomicLong();
+
     private volatile @Nullable FileFetch latest;
 
     public SyncFetches(Parts parts) {
@@ -107,7 +122,7 @@ public final class SyncFetches implements AutoCloseable {
         if (content.sizeBytes() == 0) return Sources.Supply.READY;
         Want want = wants.get(content);
         if (want != null && (want.supply != Sources.Supply.READY || staging.has(content))) return want.supply;
-        wants.put(content, new Want());
+        wants.put(content, new Want(content));
         queued.add(content);
         return Sources.Supply.COMING;
     }
@@ -121,7 +136,11 @@ public final class SyncFetches implements AutoCloseable {
     }
 
     public void placed(ContentId content) {
-        if (!staging.has(content)) wants.remove(content);
+        if (!staging.has(content)) drop(content);
+    }
+
+    private void drop(ContentId content) {
+        Optional.ofNullable(wants.remove(content)).ifPresent(Want::uncount);
     }
 
     /** Drops what no row wants any more, and tries the contents again that have had no source or no room. */
@@ -133,7 +152,7 @@ public final class SyncFetches implements AutoCloseable {
             if (!isWanted.test(entry.getKey())) {
                 Optional.ofNullable(want.transfer)
                         .ifPresent(transfer -> transfer.cancel(/* mayInterruptIfRunning= */ true));
-                wants.remove(entry.getKey());
+                drop(entry.getKey());
                 queued.remove(entry.getKey());
                 Files.deleteIfExists(staging.fileOf(entry.getKey()));
             } else if (!want.isRunning && want.supply != Sources.Supply.READY) {
@@ -144,13 +163,9 @@ public final class SyncFetches implements AutoCloseable {
 
     /** How much of the contents that are coming has yet to arrive. Thread-safe. */
     public long missingBytes() {
-        long wantedBytes = wants.entrySet().stream()
-                .filter(want -> want.getValue().supply == Sources.Supply.COMING)
-                .mapToLong(want -> want.getKey().sizeBytes())
-                .sum();
         return Math.max(
                 0,
-                wantedBytes
+                comingBytes.get()
                         - Optional.ofNullable(latest)
                                 .map(FileFetch::bytesUnderWay)
                                 .orElse(0L));
@@ -283,6 +298,7 @@ public final class SyncFetches implements AutoCloseable {
         if (!wasLost) want.lostNanos = nowNanos;
         boolean isGone = outcome == Sources.Supply.NO_SOURCE && nowNanos - want.lostNanos >= parts.timing.minuteNanos();
         want.supply = isGone ? Sources.Supply.GONE : outcome;
+        want.uncount();
         want.isRunning = false;
         if (want.supply != former) parts.onChange.accept(content);
     }

@@ -18,11 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,7 +38,7 @@ import tools.jackson.core.JacksonException;
 /**
  * A sync's table in one MVStore file. A failure of the disk is an {@link MVStoreException}, after which the file has to be opened again.
  *
- * <p>The thread that has opened it changes it. An interrupt during a read would close the file, so any other thread reads through {@link #ask}.
+ * <p>The thread that has opened it changes it. Any other thread may read it.
  */
 @NullMarked
 public final class StoredTable implements Storage, AutoCloseable {
@@ -52,10 +47,15 @@ public final class StoredTable implements Storage, AutoCloseable {
     /** Each commit writes every page that it has touched. */
     private static final int PAGE_BYTES = 4_096;
 
-    private static final int CACHE_MEBIBYTES = 16;
+    /** The cache also keeps the pages that a commit has replaced, so it is no larger than the table needs. */
+    private static final int ROWS_PER_CACHED_MEBIBYTE = 1_000;
+
+    private static final int MAX_CACHE_MEBIBYTES = 16;
     private static final int MAX_RECENT_ROWS = 20_000;
     private static final int MIN_FILL_PERCENT = 50;
-    private static final int MAX_COMPACTED_BYTES = 256 << 10;
+    /** A little more than a save leaves behind. Each rewritten page also rewrites those above it. */
+    private static final int MAX_COMPACTED_BYTES = 64 << 10;
+
     private static final String STATE = "state";
     private static final String VERSION = "version";
     private static final byte[] NOTHING = {};
@@ -77,8 +77,6 @@ public final class StoredTable implements Storage, AutoCloseable {
     private final MVMap<String, byte[]> rows;
     private final MVMap<String, byte[]> keys;
     private final MVMap<String, byte[]> values;
-    private final ExecutorService reader = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("read a sync's table").factory());
     private final Thread owner = Thread.currentThread();
 
     /** The rows that the owner has used lately. A step reads each of its rows many times. */
@@ -116,6 +114,19 @@ public final class StoredTable implements Storage, AutoCloseable {
         this.version = value(VERSION, ArtifactVersion.class).orElse(null);
         this.committed = new Commit(COMMITS.incrementAndGet(), state, version);
         this.committedRows = rows.flushAndGetRoot();
+        growCache();
+    }
+
+    private void growCache() {
+        int mebibytes =
+                Math.clamp(Long.highestOneBit(countRows() / ROWS_PER_CACHED_MEBIBYTE) * 2, 1, MAX_CACHE_MEBIBYTES);
+        if (mebibytes > store.getFileStore().getCacheSize())
+            store.getFileStore().setCacheSize(mebibytes);
+    }
+
+    /** How much memory the cached pages take. */
+    int cachedMebibytes() {
+        return store.getFileStore().getCacheSizeUsed();
     }
 
     private MVMap<String, byte[]> openMap(String name) {
@@ -126,11 +137,11 @@ public final class StoredTable implements Storage, AutoCloseable {
 
     public static StoredTable open(Path file) {
         MVStore store = new MVStore.Builder()
-                .fileName(file.toString())
+                .fileName(SteadyPath.nameOf(file))
                 .autoCommitDisabled()
                 .autoCommitBufferSize(0)
                 .pageSplitSize(PAGE_BYTES)
-                .cacheSize(CACHE_MEBIBYTES)
+                .cacheSize(1)
                 .open();
         try {
             return new StoredTable(store);
@@ -154,11 +165,11 @@ public final class StoredTable implements Storage, AutoCloseable {
         Files.deleteIfExists(file);
     }
 
-    /** Reads for a thread that may be interrupted. Empty if the table is closed, or fails. */
+    /** Reads for a thread that outlasts a failure of the table. Empty if the table is closed, or fails. */
     public <T> Optional<T> ask(Supplier<T> question) {
         try {
-            return Optional.of(CompletableFuture.supplyAsync(question, reader).join());
-        } catch (CompletionException | RejectedExecutionException e) {
+            return store.isClosed() ? Optional.empty() : Optional.of(question.get());
+        } catch (MVStoreException e) {
             log.debug("cannot read a table: {}", e.toString());
             return Optional.empty();
         }
@@ -193,7 +204,7 @@ public final class StoredTable implements Storage, AutoCloseable {
         values.put(name, StoredJson.text(value).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a snapshot of the rows. Another thread may read it, but an interrupt of that thread closes the file. */
+    /** Returns a snapshot of the rows, which another thread may read. */
     public Frozen freeze() {
         return new Frozen(store.registerVersionUsage(), rows.flushAndGetRoot());
     }
@@ -315,6 +326,7 @@ public final class StoredTable implements Storage, AutoCloseable {
     public void commit(TableState next, boolean isDurable) {
         if (!next.equals(state)) setValue(STATE, next);
         state = next;
+        growCache();
         synchronized (this) {
             long number = store.hasUnsavedChanges() ? COMMITS.incrementAndGet() : committed.number();
             store.commit();
@@ -327,7 +339,7 @@ public final class StoredTable implements Storage, AutoCloseable {
     /** Loses what is not committed, as a crash does. */
     @Override
     public void close() {
-        reader.shutdown();
+
         store.closeImmediately();
     }
 }
