@@ -4,8 +4,11 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.WatchReport;
+import dev.fileswarm.agent.content.tree.ConflictNames;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -89,8 +92,18 @@ record EndingSyncs(Invocation invocation, List<WatchStatus> syncs, Set<String> u
         for (FolderStatus folder : trees.foldersAt(sync.path())) {
             if (!folder.artifact().equals(sync.artifact())) continue;
             TreeChanges edits = trees.edits(folder);
-            return edits.changed().plus(edits.added()).plus(edits.removed());
+            return edits.changed().plus(edits.added()).plus(withinPart(edits.removed(), sync));
         }
         return PathList.NONE;
+    }
+
+    /** Deleting a file outside the part removes only this machine's copy, so the others miss nothing. */
+    private static PathList withinPart(PathList removed, WatchStatus sync) {
+        PathFilter part = sync.unshared().selection().filter();
+        List<String> paths = removed.paths().stream()
+                .filter(path ->
+                        part.selects(path, /* isFolder= */ false) || ConflictNames.isShared(TreePaths.name(path)))
+                .toList();
+        return new PathList(removed.count() - removed.paths().size() + paths.size(), paths);
     }
 }

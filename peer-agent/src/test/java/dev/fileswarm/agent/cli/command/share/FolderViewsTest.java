@@ -321,6 +321,21 @@ class FolderViewsTest {
     }
 
     @Test
+    void a_file_outside_the_part_that_was_fetched_and_deleted_is_no_change() throws IOException {
+        succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
+        succeed(ben, "sync", bens.toString(), "anna/docs", "--include", "notes", "--wait");
+        succeed(ben, "get", bens.resolve("plan").toString());
+        succeed(ben, "sync", bens.toString(), "--wait");
+        succeed(ben, "pause", bens.toString()); // so the sync has not seen the deletion
+        Files.delete(bens.resolve("plan"));
+
+        assertThat(ben.run("withdraw", bens.toString()).err())
+                .contains("is no longer synced")
+                .doesNotContain("only this machine");
+        assertThat(annas.resolve("plan")).exists();
+    }
+
+    @Test
     void a_rollback_of_a_synced_folder_fails_if_its_target_has_no_source() throws IOException {
         succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
         Files.writeString(annas.resolve("plan"), "edited");
