@@ -9092,7 +9092,9 @@ paths:
   /api/v1/missing-listings:
     get:
       description: "The tagged and previous versions without a listing, of one owner's\
-        \ artifacts that you may write. A tagged version with a copy counts as one."
+        \ artifacts that you may write. A tagged version with a copy counts as one.\
+        \ A change counts only if its checkpoint has no listing, and that is listed\
+        \ too."
       operationId: listMissingListings
       parameters:
       - description: Omit it for your own artifacts.
@@ -16600,7 +16602,8 @@ components:
           pattern: "^[A-Za-z0-9_-]*={0,2}$"
         tree:
           type: string
-          description: The version's tree id.
+          description: "The version's tree id, or `tree-` and the id of a checkpoint's\
+            \ index."
           pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}(-change)?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
       required:
       - tree

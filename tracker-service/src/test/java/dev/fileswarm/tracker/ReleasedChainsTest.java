@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Today's tracker continues the chain of changes that a release stored, and knows its members. See tests/compatibility/chains.py. The
- * tests share a tracker, and neither changes what the other one reads.
+ * tests share a tracker, and none changes what another one reads.
  */
 @ParameterizedClass
 @Releases(from = ReleasedTracker.TENTH)
@@ -96,6 +96,14 @@ class ReleasedChainsTest {
                         + member.requiredAt("/report/state").asString() + " "
                         + member.requiredAt("/report/keepsAll").asBoolean())
                 .containsExactly("mona current true", "nils current false", "olga paused false");
+    }
+
+    @Test
+    void a_search_finds_the_files_of_the_last_change() {
+        assertThat(mona.api().items("/api/v1/paths?owner=mona", 100))
+                .filteredOn(item -> item.required("name").asString().equals("lab"))
+                .extracting(item -> item.required("path").asString())
+                .containsExactly("data/samples", "notes", "papers/draft", "papers/outline");
     }
 
     private static TestChange changeOf(long number) {

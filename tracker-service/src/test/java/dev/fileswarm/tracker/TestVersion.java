@@ -87,6 +87,7 @@ public record TestVersion(
 
     public Map<String, Object> request() {
         long size = Math.min(9, Long.parseLong(body.split("-", -1)[1]));
+        int files = size == 0 ? 0 : 1;
         String version = fields(
                 "number",
                 number,
@@ -97,7 +98,7 @@ public record TestVersion(
                 "size",
                 size,
                 "files",
-                1,
+                files,
                 "time",
                 TIME.toEpochMilli(),
                 "message",
@@ -112,7 +113,7 @@ public record TestVersion(
                 "size",
                 size,
                 "files",
-                1,
+                files,
                 "time",
                 TIME.toString(),
                 "message",

@@ -187,7 +187,10 @@ class ArtifactQueries {
         return new Page<>(
                 wanted.isEmpty()
                         ? List.of()
-                        : versions.withChanges(wanted).stream()
+                        : versions
+                                .withChanges(
+                                        wanted.stream().map(VersionDocument::id).toList())
+                                .stream()
                                 .map(ChangeView::of)
                                 .toList(),
                 page.next());

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,15 @@ record StoredChange(
                 position.depth(),
                 position.earlierBytes(),
                 bytes);
+    }
+
+    /** The tree id that the checkpoint's index would have as a version. */
+    String checkpointTree() {
+        return treeOf(checkpointIds);
+    }
+
+    static String treeOf(List<String> checkpointIds) {
+        return TreeId.PREFIX + checkpointIds.getFirst();
     }
 
     /** Whether this change continues the count and the checkpoint of its parent, or starts anew at that parent. */

@@ -77,10 +77,10 @@ public class TagLookup {
                         .map(number -> new Wanted(
                                 tag, number, ArtifactIds.versionKey(tag.id().artifact(), number))))
                 .toList();
-        Map<String, String> trees = versions.trees(wanted.stream().map(Wanted::key));
+        Map<String, VersionStore.Trees> trees = versions.trees(wanted.stream().map(Wanted::key));
         return wanted.stream()
                 .flatMap(one -> Stream.ofNullable(trees.get(one.key()))
-                        .map(tree -> new TagVersion(one.tag(), one.number(), tree)))
+                        .map(found -> new TagVersion(one.tag(), one.number(), found.own(), found.checkpoint())))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -32,6 +33,9 @@ class VersionStore implements StoreIndexes {
     private static final Duration TOMBSTONE_LIFETIME = Duration.ofDays(90);
 
     private final MongoOperations mongo;
+
+    /** The trees of a {@link TagVersion}. */
+    record Trees(String own, @Nullable String checkpoint) {}
 
     VersionStore(MongoOperations mongo) {
         this.mongo = mongo;
@@ -53,20 +57,27 @@ class VersionStore implements StoreIndexes {
     }
 
     /** The tree ids of those versions that are no tombstones, by key. */
-    Map<String, String> trees(Stream<String> keys) {
-        Map<String, String> trees = new HashMap<>();
+    Map<String, Trees> trees(Stream<String> keys) {
+        Map<String, Trees> trees = new HashMap<>();
         keys.distinct()
                 .gather(Gatherers.windowFixed(ArtifactStore.VALUES_PER_QUERY))
                 .forEach(some -> {
                     Query query =
                             OneAnswer.of(some.size(), Query.query(where("_id").in(some)));
-                    query.fields().include("tree", "member");
+                    query.fields().include("tree", "member", "change.checkpointIds");
                     for (Document found : mongo.find(query, Document.class, VERSIONS)) {
                         if (!ArtifactDocument.NOBODY.equals(found.getString("member")))
-                            trees.put(found.getString("_id"), found.getString("tree"));
+                            trees.put(found.getString("_id"), treesOf(found));
                     }
                 });
         return trees;
+    }
+
+    private static Trees treesOf(Document version) {
+        Document change = version.get("change", Document.class);
+        return new Trees(
+                version.getString("tree"),
+                change == null ? null : StoredChange.treeOf(change.getList("checkpointIds", String.class)));
     }
 
     /** The artifact's versions numbered below {@code below}, newest first. */
@@ -79,16 +90,18 @@ class VersionStore implements StoreIndexes {
 
     /** The artifact's versions that are changes, newest first. */
     List<VersionDocument> changes(ArtifactDocument artifact) {
-        Query query = range(artifact.artifactId(), artifact.removedThrough(), artifact.lastNumber())
-                .addCriteria(where("change").exists(true));
+        return changes(artifact.artifactId(), artifact.removedThrough(), artifact.lastNumber());
+    }
+
+    List<VersionDocument> changes(ArtifactId id, long above, long through) {
+        Query query = range(id, above, through).addCriteria(where("change").exists(true));
         return mongo.find(withoutChanges(query).with(Sort.by("id")), VersionDocument.class);
     }
 
-    /** Reads these versions again, now with the bytes of their changes. */
-    List<VersionDocument> withChanges(List<VersionDocument> versions) {
-        Query query = Query.query(
-                where("_id").in(versions.stream().map(VersionDocument::id).toList()));
-        return mongo.find(OneAnswer.of(versions.size(), query.with(Sort.by("id"))), VersionDocument.class);
+    /** Reads these versions with the bytes of their changes. */
+    List<VersionDocument> withChanges(List<String> keys) {
+        Query query = Query.query(where("_id").in(keys));
+        return mongo.find(OneAnswer.of(keys.size(), query.with(Sort.by("id"))), VersionDocument.class);
     }
 
     Optional<VersionDocument> newest(ArtifactDocument artifact) {

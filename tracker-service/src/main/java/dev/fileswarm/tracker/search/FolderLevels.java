@@ -75,15 +75,14 @@ class FolderLevels {
     }
 
     private PathIndex indexOf(SharedFolder shared) {
-        if (shared.listing() == null) {
+        PathIndex index = indexes.of(List.of(shared)).get(shared);
+        if (index != null) return index;
+        if (shared.source() == null || shared.source().listing() == null) {
             throw new ProblemException(
                     ErrorCode.LISTING_NOT_FOUND,
                     "The tracker has no listing of " + shared.artifact()
                             + ". Try 'fileswarm ls', which asks the holders.");
         }
-        PathIndex index = indexes.of(List.of(shared)).get(shared);
-        if (index == null)
-            throw ProblemException.tooMany(shared.artifact() + " is not indexed yet. Try again later.", RETRY);
-        return index;
+        throw ProblemException.tooMany(shared.artifact() + " is not indexed yet. Try again later.", RETRY);
     }
 }

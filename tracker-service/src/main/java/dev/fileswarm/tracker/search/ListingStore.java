@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.bson.types.Binary;
 import org.springframework.data.domain.Sort;
@@ -48,12 +49,12 @@ class ListingStore implements StoreIndexes {
     }
 
     /** Names the tree, because a restored tracker can give a number away again, and the membership, because a name can change hands. */
-    static String idOf(TagVersion version) {
+    static String idOf(TagVersion version, String tree) {
         return String.join(
                 "/",
                 Membership.of(version.tag().owner()).text(),
                 version.artifact().name().value(),
-                version.tree());
+                tree);
     }
 
     @Override
@@ -61,8 +62,8 @@ class ListingStore implements StoreIndexes {
         return List.of(StoreIndexes.on(LISTINGS, new Index("owner", Sort.Direction.ASC)));
     }
 
-    void put(TagVersion version, byte[] packed, boolean isCopy) {
-        Document listing = new Document("_id", idOf(version))
+    void put(TagVersion version, String tree, byte[] packed, boolean isCopy) {
+        Document listing = new Document("_id", idOf(version, tree))
                 .append("owner", version.artifact().owner().lowerCase())
                 .append("name", version.artifact().name().value())
                 .append("digest", HexFormat.of().formatHex(Digest.newSha256().digest(packed)))
@@ -79,10 +80,10 @@ class ListingStore implements StoreIndexes {
                 .map(found -> found.get("packed", Binary.class).getData());
     }
 
-    /** The listings that these versions have, by id. */
+    /** The listings that these versions and their checkpoints have, by id. */
     Map<String, Head> of(List<TagVersion> versions) {
         return versions.stream()
-                .map(ListingStore::idOf)
+                .flatMap(version -> Stream.of(idOf(version, version.tree()), idOf(version, version.baseTree())))
                 .distinct()
                 .gather(Gatherers.windowFixed(IDS_PER_QUERY))
                 .flatMap(ids ->

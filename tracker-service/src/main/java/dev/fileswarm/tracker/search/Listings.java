@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
@@ -43,13 +45,21 @@ class Listings {
     private final TagTargets targets;
     private final WriteAccess access;
     private final Limits limits;
+    private final ChangeOverlay overlay;
 
-    Listings(ListingStore store, TagLookup tags, TagTargets targets, WriteAccess access, Limits limits) {
+    Listings(
+            ListingStore store,
+            TagLookup tags,
+            TagTargets targets,
+            WriteAccess access,
+            Limits limits,
+            ChangeOverlay overlay) {
         this.store = store;
         this.tags = tags;
         this.targets = targets;
         this.access = access;
         this.limits = limits;
+        this.overlay = overlay;
     }
 
     @Schema(
@@ -71,20 +81,30 @@ class Listings {
                 "listing " + caller.peer().orElseThrow().lowerCase());
         List<ListingStore.Head> stored = store.ofArtifact(id);
         byte[] packed = copyOf == null ? requireValid(Objects.requireNonNull(encoded)) : read(stored, copyOf);
-        TagVersion version = prune(stored, tags.ofArtifacts(List.of(id))).stream()
-                .filter(needed -> needed.tree().equals(tree))
+        List<TagVersion> needed = needed(tags.ofArtifacts(List.of(id)));
+        Set<String> storedIds = idsOf(stored);
+        Set<String> useful = prune(storedIds, needed);
+        TagVersion version = needed.stream()
+                .filter(one -> useful.contains(ListingStore.idOf(one, tree)))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ErrorCode.VERSION_NOT_FOUND,
                         id + " has no tagged or recent version with this tree. Publish or tag the version first."));
-        long usedBytes = bytesBeside(version);
+        // A checkpoint's listing takes the place of the one before, also in the quota.
+        String added = ListingStore.idOf(version, tree);
+        storedIds.add(added);
+        Set<String> replaced = new HashSet<>(storedIds);
+        replaced.removeAll(useful(storedIds, needed));
+        replaced.add(added);
+        long usedBytes = bytesBeside(id.owner(), replaced);
         if (limits.isNear(Quota.LISTING_BYTES_PER_PEER, usedBytes + packed.length)) {
             pruneOwner(id.owner());
-            usedBytes = bytesBeside(version);
+            usedBytes = bytesBeside(id.owner(), replaced);
         }
         if (limits.admit(Quota.LISTING_BYTES_PER_PEER, id.owner().value(), packed.length, usedBytes) < packed.length)
             throw limits.exceeded(Quota.LISTING_BYTES_PER_PEER);
-        store.put(version, packed, /* isCopy= */ copyOf != null);
+        store.put(version, tree, packed, /* isCopy= */ copyOf != null);
+        replaced.stream().filter(former -> !former.equals(added)).forEach(store::delete);
     }
 
     private byte[] read(List<ListingStore.Head> stored, String tree) {
@@ -101,19 +121,24 @@ class Listings {
         String previous = Objects.requireNonNullElse(Cursor.MISSING_LISTINGS.key(after), "");
         List<PeerName> owners = owner == null ? caller.peer().stream().toList() : List.of(owner);
         List<CurrentTag> current = tags.ofOwners(owners);
-        List<TagVersion> wanted = targets.currentAndPrevious(current);
+        List<TagVersion> wanted = tagged(current);
         Map<String, ListingStore.Head> stored = new HashMap<>(store.of(wanted));
         if (stored.values().stream().anyMatch(ListingStore.Head::isCopy)) {
             for (TagVersion searched : targets.current(current))
-                stored.computeIfPresent(ListingStore.idOf(searched), (_, head) -> head.isCopy() ? null : head);
+                stored.computeIfPresent(
+                        ListingStore.idOf(searched, searched.baseTree()), (_, head) -> head.isCopy() ? null : head);
         }
         List<Missing> missing = wanted.stream()
-                .filter(version -> !stored.containsKey(ListingStore.idOf(version)))
+                .filter(version -> !stored.containsKey(ListingStore.idOf(version, version.baseTree())))
                 .filter(version -> caller.is(version.artifact().owner()) || access.mayWrite(caller, version.artifact()))
-                .map(version -> new Missing(
-                        version.artifact().owner().value(),
-                        version.artifact().name().value(),
-                        version.tree()))
+                // A member of a sync has the index of the checkpoint, and a machine that has pushed a change has that
+                // of the change.
+                .flatMap(version -> Stream.of(version.baseTree(), version.tree())
+                        .filter(tree -> !stored.containsKey(ListingStore.idOf(version, tree)))
+                        .map(tree -> new Missing(
+                                version.artifact().owner().value(),
+                                version.artifact().name().value(),
+                                tree)))
                 .filter(one -> one.key().compareTo(previous) > 0)
                 .distinct()
                 .sorted(Comparator.comparing(Missing::key))
@@ -124,30 +149,56 @@ class Listings {
     /** Does not wait for the sweep, because a backup would keep the removed paths. */
     @EventListener
     void on(VersionsRemoved removed) {
-        prune(store.ofArtifact(removed.id()), tags.ofArtifacts(List.of(removed.id())));
+        prune(idsOf(store.ofArtifact(removed.id())), needed(tags.ofArtifacts(List.of(removed.id()))));
     }
 
     void pruneOwner(PeerName owner) {
-        prune(store.ofOwner(owner), tags.ofOwners(List.of(owner)));
+        prune(idsOf(store.ofOwner(owner)), needed(tags.ofOwners(List.of(owner))));
     }
 
-    /** Returns the versions that keep their listings. Read the listings before the tags, so that a concurrent push loses none. */
-    private List<TagVersion> prune(List<ListingStore.Head> stored, List<CurrentTag> current) {
-        List<TagVersion> needed = new ArrayList<>(targets.currentAndPrevious(current));
+    /** Returns the ids of the useful listings. Read the listings before the tags, so that a concurrent push loses none. */
+    private Set<String> prune(Set<String> storedIds, List<TagVersion> needed) {
+        Set<String> kept = useful(storedIds, needed);
+        storedIds.stream().filter(id -> !kept.contains(id)).forEach(store::delete);
+        return kept;
+    }
+
+    private Set<String> useful(Set<String> storedIds, List<TagVersion> needed) {
+        return needed.stream()
+                .flatMap(version ->
+                        overlay
+                                .usefulTrees(version, tree -> storedIds.contains(ListingStore.idOf(version, tree)))
+                                .stream()
+                                .map(tree -> ListingStore.idOf(version, tree)))
+                .collect(Collectors.toSet());
+    }
+
+    /** The versions that a search may come to look into. */
+    private List<TagVersion> needed(List<CurrentTag> current) {
+        List<TagVersion> needed = new ArrayList<>(tagged(current));
         needed.addAll(targets.lastGood(
-                current.stream().filter(tag -> tag.move().isLatest()).toList(), ROLLBACKS));
-        Set<String> kept = needed.stream().map(ListingStore::idOf).collect(Collectors.toSet());
-        stored.stream()
-                .map(ListingStore.Head::id)
-                .filter(id -> !kept.contains(id))
-                .forEach(store::delete);
+                current.stream()
+                        .filter(tag -> tag.move().isLatest() && !tag.move().isChained())
+                        .toList(),
+                ROLLBACKS));
         return needed;
     }
 
-    private long bytesBeside(TagVersion version) {
-        String replaced = ListingStore.idOf(version);
-        return store.ofOwner(version.artifact().owner()).stream()
-                .filter(head -> !head.id().equals(replaced))
+    /** A tag that has a chain never returns to its previous version. */
+    private List<TagVersion> tagged(List<CurrentTag> current) {
+        return targets.currentAndPrevious(current).stream()
+                .filter(version -> !version.tag().move().isChained()
+                        || version.number() == version.tag().move().number())
+                .toList();
+    }
+
+    private static Set<String> idsOf(List<ListingStore.Head> stored) {
+        return stored.stream().map(ListingStore.Head::id).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private long bytesBeside(PeerName owner, Set<String> replaced) {
+        return store.ofOwner(owner).stream()
+                .filter(head -> !replaced.contains(head.id()))
                 .mapToLong(ListingStore.Head::packedBytes)
                 .sum();
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.search;
 
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactIds;
@@ -40,16 +41,18 @@ class PathController {
     private final PathSearch search;
     private final FolderLevels levels;
     private final Listings listings;
+    private final PathIndexes indexes;
 
-    PathController(SearchScope scope, PathSearch search, FolderLevels levels, Listings listings) {
+    PathController(SearchScope scope, PathSearch search, FolderLevels levels, Listings listings, PathIndexes indexes) {
         this.scope = scope;
         this.search = search;
         this.levels = levels;
         this.listings = listings;
+        this.indexes = indexes;
     }
 
     record ListingRequest(
-            @Schema(description = "The version's tree id.") @NotNull
+            @Schema(description = "The version's tree id, or `tree-` and the id of a checkpoint's index.") @NotNull
             String tree,
 
             @Schema(description = "The packed listing, in base64url. Required without `copyOf`.") @Nullable
@@ -150,7 +153,9 @@ class PathController {
             @PathVariable String name,
             @Valid @RequestBody ListingRequest request,
             Caller caller) {
-        listings.put(caller, ArtifactIds.of(owner, name), request.tree(), request.listing(), request.copyOf());
+        ArtifactId id = ArtifactIds.of(owner, name);
+        listings.put(caller, id, request.tree(), request.listing(), request.copyOf());
+        indexes.catchUp(() -> scope.one(Caller.OPERATOR, id));
     }
 
     @Operation(
@@ -158,7 +163,8 @@ class PathController {
             summary = "List the listings that you could send",
             description =
                     "The tagged and previous versions without a listing, of one owner's artifacts that you may write."
-                            + " A tagged version with a copy counts as one.")
+                            + " A tagged version with a copy counts as one."
+                            + " A change counts only if its checkpoint has no listing, and that is listed too.")
     @GetMapping("/missing-listings")
     Page<Listings.Missing> missing(
             @Parameter(description = "Omit it for your own artifacts.") @RequestParam(required = false) @Nullable

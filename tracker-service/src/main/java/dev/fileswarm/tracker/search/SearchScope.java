@@ -53,6 +53,10 @@ class SearchScope {
             return version.tag().owner();
         }
 
+        SharedFolder.@Nullable Source source() {
+            return listing == null && !version.isChange() ? null : new SharedFolder.Source(version, listing);
+        }
+
         Audience audience() {
             return version.tag().audience();
         }
@@ -123,8 +127,12 @@ class SearchScope {
                 targets.current(found.filter(tag -> tag.move().isLatest()).toList());
         Map<String, ListingStore.Head> listings = store.of(versions);
         return versions.stream()
-                .map(version ->
-                        new Folder(version.artifact().canonical(), version, listings.get(ListingStore.idOf(version))))
+                .map(version -> new Folder(
+                        version.artifact().canonical(),
+                        version,
+                        listings.getOrDefault(
+                                ListingStore.idOf(version, version.baseTree()),
+                                listings.get(ListingStore.idOf(version, version.tree())))))
                 .sorted(Comparator.comparing(Folder::key));
     }
 
@@ -137,7 +145,7 @@ class SearchScope {
                         sight.see(currentOwners.getOrDefault(folder.owner().name(), folder.owner()))
                                 .online(),
                         folder.audience().isPrivate(),
-                        sight.isHidden(folder.owner()) ? null : folder.listing()))
+                        sight.isHidden(folder.owner()) ? null : folder.source()))
                 .toList();
     }
 }

@@ -1,15 +1,22 @@
 package dev.fileswarm.tracker.search;
 
+import dev.fileswarm.protocol.content.PathRules;
 import dev.fileswarm.protocol.listing.ListedFile;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Some thousand consecutive files of a listing, with their terms. Neighbors in one folder form a run, and share its path. Immutable. */
 final class Segment {
+    /** The size of a file that a change has removed. */
+    static final long ABSENT = -1;
+
     private final Texts names;
     private final long[] sizes;
     private final Texts runFolders;
@@ -31,6 +38,47 @@ final class Segment {
                 .toList());
         nameTerms = new TermIndex(names);
         runTerms = new TermIndex(runFolders);
+    }
+
+    private Segment(Segment other, long[] sizes) {
+        this.names = other.names;
+        this.sizes = sizes;
+        this.runFolders = other.runFolders;
+        this.runStarts = other.runStarts;
+        this.nameTerms = other.nameTerms;
+        this.runTerms = other.runTerms;
+    }
+
+    /** Takes the sizes of this segment's paths out of the map, and returns a segment that has them and shares the rest. */
+    Segment taking(NavigableMap<String, Long> edited) {
+        long[] next = null;
+        Iterator<Map.Entry<String, Long>> edits =
+                edited.subMap(file(0).path(), true, lastPath(), true).entrySet().iterator();
+        while (edits.hasNext()) {
+            Map.Entry<String, Long> edit = edits.next();
+            int number = numberOf(edit.getKey());
+            if (number < 0) continue;
+            if (next == null) next = sizes.clone();
+            next[number] = edit.getValue();
+            edits.remove();
+        }
+        return next == null ? this : new Segment(this, next);
+    }
+
+    /** Returns -1 if the segment lacks the path. */
+    private int numberOf(String path) {
+        for (int low = 0, high = sizes.length - 1; low <= high; ) {
+            int middle = (low + high) >>> 1;
+            int order = PathRules.compare(file(middle).path(), path);
+            if (order == 0) return middle;
+            if (order < 0) low = middle + 1;
+            else high = middle - 1;
+        }
+        return -1;
+    }
+
+    String lastPath() {
+        return file(sizes.length - 1).path();
     }
 
     /** The files whose names have all words. */
@@ -61,7 +109,9 @@ final class Segment {
     }
 
     boolean hasNameAndSize(int number, PathFilter filter) {
-        return filter.allowsSize(sizes[number]) && (filter.allowsAnyName() || filter.allowsName(names.get(number)));
+        return sizes[number] != ABSENT
+                && filter.allowsSize(sizes[number])
+                && (filter.allowsAnyName() || filter.allowsName(names.get(number)));
     }
 
     ListedFile file(int number) {
@@ -75,6 +125,7 @@ final class Segment {
         return IntStream.range(0, runFolders.size())
                 .filter(run -> (runFolders.get(run) + "/").startsWith(prefix))
                 .flatMap(run -> IntStream.range(runStarts[run], runStarts[run + 1]))
+                .filter(number -> sizes[number] != ABSENT)
                 .mapToObj(this::file);
     }
 

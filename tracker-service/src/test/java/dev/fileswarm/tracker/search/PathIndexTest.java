@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.PathRules;
 import dev.fileswarm.protocol.listing.ListedFile;
 import dev.fileswarm.protocol.listing.ListingFormat;
 import dev.fileswarm.tracker.content.FileName;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +58,43 @@ class PathIndexTest {
         PathIndex index = indexOf(IntStream.range(0, 70_000).mapToObj(number -> Integer.toString(number, 36)));
 
         assertThat(found(index, List.of("zzz"), null)).containsExactly("zzz");
+    }
+
+    @Test
+    void an_index_with_changes_has_the_files_of_a_map_in_their_order() {
+        NavigableMap<String, Long> files = new TreeMap<>(PathRules::compare);
+        for (int i = 0; i < 1_500; i++) files.put(numberedPath(), 0L);
+        PathIndex index = indexOf(files.keySet().stream());
+
+        for (int count : List.of(1, 1_500, 0, 3, 800, 1, 40)) {
+            NavigableMap<String, Long> sizes = new TreeMap<>(PathRules::compare);
+            for (int i = 0; i < count; i++) sizes.put(numberedPath(), random.nextLong(Segment.ABSENT, 3));
+            PathIndex former = index;
+            List<ListedFile> before = filesOf(former);
+            index = former.with(sizes);
+            files.putAll(sizes);
+            files.values().removeIf(size -> size == Segment.ABSENT);
+
+            assertThat(filesOf(index))
+                    .isEqualTo(files.entrySet().stream()
+                            .map(file -> new ListedFile(file.getKey(), file.getValue()))
+                            .toList());
+            assertThat(index.filesBelow("").count()).isEqualTo(files.size());
+            assertThat(filesOf(former)).isEqualTo(before);
+        }
+    }
+
+    /** Long enough for a listing to have several segments. */
+    private String numberedPath() {
+        return "x".repeat(250) + "/" + random.nextInt(40) + (random.nextBoolean() ? "/" : "-") + random.nextInt(50);
+    }
+
+    private static List<ListedFile> filesOf(PathIndex index) {
+        List<ListedFile> files = new ArrayList<>();
+        PathIndex.Matches matches =
+                index.matches(new PathFilter(List.of(), null, null, null, null), PathIndex.Tier.NAME);
+        while (matches.advance()) files.add(matches.current());
+        return files;
     }
 
     private String name() {
