@@ -9,12 +9,15 @@ import dev.fileswarm.agent.folder.served.ServedCopy;
 import dev.fileswarm.agent.folder.served.SharedTree;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.ListingClient.Missing;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.listing.InvalidListingException;
 import dev.fileswarm.protocol.listing.ListedFile;
 import dev.fileswarm.protocol.listing.ListingFormat;
@@ -22,11 +25,14 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -34,14 +40,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the listings that the tracker lacks of the versions that this machine has pushed. Asking the tracker covers a new push, an
- * upgrade on either side and a restore alike, so nothing is stored here. Thread-safe.
+ * Sends the listings that the tracker lacks of the versions that this machine has pushed, and of the checkpoints of its syncs. Asking the
+ * tracker covers a new push, an upgrade on either side and a restore alike, so nothing is stored here. Thread-safe.
  */
 @NullMarked
 public final class ListingSender implements AutoCloseable {
@@ -49,6 +57,9 @@ public final class ListingSender implements AutoCloseable {
 
     /** Lets a small update reach its subscribers first. */
     private static final Duration AFTER_PUSH = Duration.ofMillis(500);
+
+    /** Lets the author of a checkpoint send its listing, so that the other members need not pack it. */
+    private static final Duration AFTER_AUTHOR = Duration.ofSeconds(20);
 
     private static final Duration WHILE_OFFLINE = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
@@ -64,13 +75,38 @@ public final class ListingSender implements AutoCloseable {
     private final BooleanSupplier isOnline;
     private final Consumer<Notice> notices;
     private final Timers timers = Timers.start("send listings");
+    private final Set<Source> checkpoints = ConcurrentHashMap.newKeySet();
 
     // Only the timers' thread uses these.
     private final Map<Missing, Refusal> refusals = new HashMap<>();
+    private final Map<ArtifactId, String> toldOfSyncs = new HashMap<>();
     private final ListingPace pace = new ListingPace();
     private Timers.Timer nextRound = () -> {};
 
     private record Refusal(String warning, Instant retryAt) {}
+
+    /**
+     * An index that can be listed.
+     *
+     * @param pushed null for a checkpoint
+     */
+    private record Source(
+            ArtifactId artifact,
+            TreeId tree,
+            Path index,
+            @Nullable SharedTree pushed) {
+        static Source of(SharedTree tree) {
+            return new Source(
+                    tree.copy().artifact(),
+                    tree.copy().tree(),
+                    tree.folder().metadata().index(),
+                    tree);
+        }
+
+        Missing key() {
+            return new Missing(artifact.owner(), artifact.name(), tree);
+        }
+    }
 
     public ListingSender(SharedTrees trees, TrackerClient tracker, BooleanSupplier isOnline, Consumer<Notice> notices) {
         this.trees = trees;
@@ -84,6 +120,18 @@ public final class ListingSender implements AutoCloseable {
         Runnable soon = () -> timers.after(AFTER_PUSH, this::round);
         trees.onPushed(soon);
         if (!trees.pushed().isEmpty()) soon.run();
+    }
+
+    /**
+     * Lists the index of a sync's checkpoint whenever the tracker lacks that, until the result is closed.
+     *
+     * @param isUrgent false if another member is about to send it
+     */
+    public Library.Registration offerCheckpoint(ArtifactId artifact, ContentId index, Path file, boolean isUrgent) {
+        Source source = new Source(artifact, new TreeId(index), file, null);
+        checkpoints.add(source);
+        timers.after(isUrgent ? AFTER_PUSH : AFTER_AUTHOR, this::round);
+        return () -> checkpoints.remove(source);
     }
 
     /** Sends what is missing now, for an agent that will not start again. Returns warnings about what stays unsearchable. */
@@ -122,28 +170,26 @@ public final class ListingSender implements AutoCloseable {
     }
 
     private void sendMissing() throws TrackerException {
-        Map<Missing, SharedTree> pushed = new HashMap<>();
-        for (SharedTree tree : trees.pushed()) {
-            ArtifactId artifact = tree.copy().artifact();
-            pushed.put(
-                    new Missing(artifact.owner(), artifact.name(), tree.copy().tree()), tree);
-        }
-        refusals.keySet().retainAll(pushed.keySet());
-        if (pushed.isEmpty()) return;
-        for (PeerName owner : pushed.keySet().stream().map(Missing::owner).collect(Collectors.toSet())) {
+        Map<Missing, Source> sources = new HashMap<>();
+        Stream.concat(checkpoints.stream(), trees.pushed().stream().map(Source::of))
+                .forEach(source -> sources.put(source.key(), source));
+        refusals.keySet().retainAll(sources.keySet());
+        for (PeerName owner : sources.keySet().stream().map(Missing::owner).collect(Collectors.toSet())) {
             for (Missing wanted : client.missing(owner)) {
-                SharedTree tree = pushed.get(wanted);
-                if (tree != null && !makeDoWithCopy(wanted, tree, pushed)) send(wanted, tree);
+                Source source = sources.get(wanted);
+                if (source != null && !makeDoWithCopy(wanted, source.pushed(), sources)) send(wanted, source);
             }
         }
     }
 
     /** A watch's save that only edits files leaves the paths as they are, so a search can use the former listing for a while. */
-    private boolean makeDoWithCopy(Missing wanted, SharedTree tree, Map<Missing, SharedTree> pushed)
+    private boolean makeDoWithCopy(Missing wanted, @Nullable SharedTree tree, Map<Missing, Source> sources)
             throws TrackerException {
-        if (tree.copy().watched() != ServedCopy.Watched.BY_WATCH) return false;
-        SharedTree source =
-                pace.sourceFor(wanted, Instant.now()).map(pushed::get).orElse(null);
+        if (tree == null || tree.copy().watched() != ServedCopy.Watched.BY_WATCH) return false;
+        SharedTree source = pace.sourceFor(wanted, Instant.now())
+                .map(sources::get)
+                .map(Source::pushed)
+                .orElse(null);
         if (source == null) return false;
         if (pace.hasCopy(wanted)) return true;
         try (TreeIndex index = indexOf(tree);
@@ -162,21 +208,24 @@ public final class ListingSender implements AutoCloseable {
         }
     }
 
-    private void send(Missing wanted, SharedTree tree) throws TrackerException {
+    private void send(Missing wanted, Source source) throws TrackerException {
         Refusal refusal = refusals.get(wanted);
         if (refusal != null && Instant.now().isBefore(refusal.retryAt())) return;
-        try {
-            client.put(wanted, pack(tree));
+        try (TreeIndex index = TreeIndex.open(source.index())) {
+            client.put(wanted, pack(index));
             pace.sent(wanted, Instant.now());
             refusals.remove(wanted);
+            toldOfSyncs.remove(source.artifact());
         } catch (InvalidListingException e) {
-            refused(wanted, tree, "its listing " + e.getMessage() + "; push it in parts");
+            refused(
+                    source,
+                    "its listing " + e.getMessage() + (source.pushed() == null ? "; sync" : "; push") + " it in parts");
         } catch (TrackerException e) {
             if (!(e instanceof TrackerProblemException problem) || !isRefusal(problem)) throw e;
-            refused(wanted, tree, problem.detail());
+            refused(source, problem.detail());
         } catch (IOException | UncheckedIOException e) {
-            // The next push may have replaced the copy meanwhile.
-            log.debug("cannot list {}: {}", tree.copy().reference(), e.toString());
+            // The next push or checkpoint may have replaced the index meanwhile.
+            log.debug("cannot list {} of {}: {}", source.tree(), source.artifact(), e.toString());
         }
     }
 
@@ -186,24 +235,22 @@ public final class ListingSender implements AutoCloseable {
                 || !(problem.isPassing() || problem.isTokenEnded() || problem.is(ProblemCode.VERSION_NOT_FOUND));
     }
 
-    private void refused(Missing wanted, SharedTree tree, String why) {
-        String warning = tree.copy().reference() + " is published, but a search cannot find its files: " + why;
-        if (refusals.put(wanted, new Refusal(warning, Instant.now().plus(AFTER_REFUSAL))) == null)
-            notices.accept(Notice.Note.ofWarning(Advice.of(warning), null));
+    private void refused(Source source, String why) {
+        SharedTree pushed = source.pushed();
+        String warning = pushed == null
+                ? source.artifact() + " is synced, but a search will lose its files: " + why
+                : pushed.copy().reference() + " is published, but a search cannot find its files: " + why;
+        if (refusals.put(source.key(), new Refusal(warning, Instant.now().plus(AFTER_REFUSAL))) != null) return;
+        // Each further checkpoint of a sync is refused alike.
+        if (pushed == null && warning.equals(toldOfSyncs.put(source.artifact(), warning))) return;
+        notices.accept(Notice.Note.ofWarning(Advice.of(warning), null));
     }
 
     private static TreeIndex indexOf(SharedTree tree) throws IOException {
         return TreeIndex.open(tree.folder().metadata().index());
     }
 
-    private static byte[] pack(SharedTree tree) throws IOException {
-        try (TreeIndex index = indexOf(tree)) {
-            return pack(index);
-        }
-    }
-
-    /** The listing of a tree's files. */
-    public static byte[] pack(TreeIndex index) {
+    private static byte[] pack(TreeIndex index) {
         return ListingFormat.pack(StreamSupport.stream(index.files().spliterator(), false)
                 .map(file -> new ListedFile(file.path(), file.sizeBytes()))
                 .iterator());

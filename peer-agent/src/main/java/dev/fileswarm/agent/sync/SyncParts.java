@@ -11,11 +11,13 @@ import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.people.AgentLog;
+import dev.fileswarm.agent.push.ListingSender;
 import dev.fileswarm.agent.push.TreePublisher;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.sync.remote.ServedCheckpoint;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -24,6 +26,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,7 @@ public record SyncParts(
         FileHashes hashes,
         ChainVersions chains,
 
+        ListingSender listings,
         TreePublisher publisher,
         HistoryRecorder recorder,
         DiskRoom room,
@@ -57,6 +61,18 @@ public record SyncParts(
 
     Library library() {
         return transfers.library();
+    }
+
+    ServedCheckpoint openCheckpoint(Path folder) throws IOException {
+        return new ServedCheckpoint(
+                folder,
+                new ServedCheckpoint.Parts(
+                        machine(),
+                        chains,
+                        library(),
+                        listings,
+                        history(),
+                        artifacts().lookup()));
     }
 
     /** The current writers, by the owner's signed list. */

@@ -130,8 +130,7 @@ final class SyncSession implements AutoCloseable {
             this.table = new PathTable(file);
             this.version = file.version().orElse(null);
             SyncCache cache = new SyncCache(home.resolve("cache"), parts.room());
-            ServedCheckpoint checkpoints =
-                    open(new ServedCheckpoint(home.resolve(CHECKPOINTS), parts.chains(), parts.library()));
+            ServedCheckpoint checkpoints = open(parts.openCheckpoint(home.resolve(CHECKPOINTS)));
             this.chronicle = open(new Chronicle(parts, sync, file, table, cache, host.copy()));
             this.review =
                     new PathReview(root, sync.artifact(), parts.publisher().privateFolders());

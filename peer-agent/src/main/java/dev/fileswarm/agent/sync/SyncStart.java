@@ -360,8 +360,8 @@ final class SyncStart {
         if (version == null) {
             // A new artifact is private from its first version on.
             parts.artifacts().readers().replace(sync.artifact().latest(), firstReaders());
-            try (ServedCheckpoint checkpoints = new ServedCheckpoint(
-                    store.folderOf(sync).resolve(SyncSession.CHECKPOINTS), parts.chains(), parts.library())) {
+            try (ServedCheckpoint checkpoints =
+                    parts.openCheckpoint(store.folderOf(sync).resolve(SyncSession.CHECKPOINTS))) {
                 ChainTag.create(sync, parts.artifacts(), checkpoints);
             }
         }

@@ -155,6 +155,18 @@ class ReleasedSyncsTest {
         assertThat(folder.resolve("lena/thesis/outline")).hasContent("outline 1");
     }
 
+    @Test
+    void a_reader_compares_with_a_version_from_before_it_joined() {
+        cluster.startAgent("ines");
+        cluster.startAgent("lena");
+        awaitSync("ines", "thesis", "current", 0);
+        String first = "ines/thesis:v" + (hasChains() ? 2 : 1);
+        cluster.run("lena", "withdraw", "--forget", first);
+
+        assertThat(fields(cluster.run("lena", "diff", first, "ines/thesis"), "change", "path"))
+                .containsExactly("budget", "draft", "notes", CONFLICT_COPY, "outline");
+    }
+
     private List<String> conflictsOf(String peer) {
         return cluster.sync(peer, "ines/thesis")
                 .required("conflicts")

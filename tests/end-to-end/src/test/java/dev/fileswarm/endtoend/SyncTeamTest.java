@@ -54,6 +54,9 @@ class SyncTeamTest {
             assertThat(vaults.resolve("results/film.dat")).hasSameBinaryContentAs(film);
             Files.move(lab.resolve("results"), lab.resolve("final"));
             await().atMost(Fileswarm.TIMEOUT).until(() -> Files.exists(vaults.resolve("final/film.dat")));
+            assertThat(ben.run("search", "--paths", "film").expect(0).out())
+                    .contains("anna/lab/final/film.dat")
+                    .doesNotContain("results");
             anna.run("withdraw", "--forget", "anna/lab:v2");
 
             assertThat(anna.run("pause", "--all").expect(0).out()).contains("paused the sync of");

@@ -198,6 +198,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     catalogue,
                     grants,
                     Clock.system());
+            this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::tell));
             this.services = DownloadServices.open(
                     settings,
                     held,
@@ -211,7 +212,8 @@ public final class Agent implements AgentService, AutoCloseable {
                             traffic,
                             duplicate,
                             connectivity(),
-                            presence.announcer()),
+                            presence.announcer(),
+                            listings),
                     told,
                     clock,
                     opened);
@@ -225,7 +227,6 @@ public final class Agent implements AgentService, AutoCloseable {
                     writerCleanup(),
                     opened);
             advertising.schedule(timers);
-            this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::tell));
             listings.start();
             isComplete = true;
         } finally {

@@ -45,6 +45,7 @@ import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.push.ChainWriter;
 import dev.fileswarm.agent.push.FormerVersions;
+import dev.fileswarm.agent.push.ListingSender;
 import dev.fileswarm.agent.push.PushQuotas;
 import dev.fileswarm.agent.push.PushRecovery;
 import dev.fileswarm.agent.push.TreePublisher;
@@ -89,7 +90,8 @@ record DownloadServices(
             Traffic traffic,
             DuplicateIdentity duplicate,
             Connectivity connectivity,
-            Announcer announcer) {}
+            Announcer announcer,
+            ListingSender listings) {}
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
@@ -176,6 +178,7 @@ record DownloadServices(
                 transfers,
                 storage.fileHashes(),
                 indexes.chains(),
+                network.listings(),
                 publisher,
                 recorder,
                 settings.room(),

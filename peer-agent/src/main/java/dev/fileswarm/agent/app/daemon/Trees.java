@@ -290,7 +290,7 @@ record Trees(
     @Override
     public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return indexes.fetch(version, options, LossWatch.ofIndex(lostVersions, version, listener))
+        return indexes.lookUp(version, options, LossWatch.ofIndex(lostVersions, version, listener))
                 .toString();
     }
 

@@ -243,7 +243,7 @@ public final class ArtifactLookup {
     /** A version, and the path of its validated index. */
     public record Indexed(ArtifactVersion version, Path indexFile) {}
 
-    /** Resolves a reference and fetches its index, waiting for a source until the timeout, or without limit if that is null. */
+    /** Resolves a reference and fetches its index, waiting for a source until the timeout, or briefly if that is null. */
     public Indexed fetchIndex(Reference reference, @Nullable Long timeoutSeconds)
             throws AgentException, IOException, InterruptedException {
         return fetchIndex(agent -> resolve(agent, reference), timeoutSeconds);

@@ -80,7 +80,7 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees, Restorer h
     private <T> T examine(FetchRequest.Tree request, AgentListener listener, Summary<T> summary)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
-        try (IndexCache.Lease lease = indexes.open(download, listener);
+        try (IndexCache.Lease lease = indexes.lookUp(download, listener);
                 TreeUpdate update = new TreeUpdate(
                         request,
                         download,

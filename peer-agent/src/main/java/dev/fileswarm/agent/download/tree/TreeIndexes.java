@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.tree;
 
 import dev.fileswarm.agent.artifact.Changes;
 import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.IndexSeal;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -84,6 +85,32 @@ public final class TreeIndexes {
         TreeDownload download = TreeDownload.of(version, options);
         open(download, listener).close();
         return fileOf(download.tree());
+    }
+
+    /** As {@link #fetch}, for a caller that only looks at the version. It waits only briefly for a source. */
+    public Path lookUp(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(version, options);
+        lookUp(download, listener).close();
+        return fileOf(download.tree());
+    }
+
+    IndexCache.Lease lookUp(TreeDownload download, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeRequest tree = download.tree();
+        try {
+            return open(
+                    new TreeDownload(
+                            download.body(), tree, download.options().forLookup(), download.id(), download.filter()),
+                    listener);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.NO_SOURCE)) throw e;
+            throw ErrorCode.NO_SOURCE.exception(
+                    "no machine that is online has the list of the files of " + tree.reference() + "; "
+                            + e.getMessage(),
+                    Advice.of("start a machine that has had this version, or see which versions are online: ")
+                            .command("versions " + tree.artifact()));
+        }
     }
 
     /** As {@link #fetch}, for a caller that can do without the index. */

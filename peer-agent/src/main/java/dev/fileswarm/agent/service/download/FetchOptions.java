@@ -26,6 +26,9 @@ public record FetchOptions(
         @Nullable Integer pauseAtPercent) {
     public static final FetchOptions DEFAULT = of(null, null, null);
 
+    /** How long a lookup waits without a source, unless its user has given a time. */
+    public static final long LOOKUP_TIMEOUT_SECONDS = 10;
+
     public FetchOptions {
         reuse = List.copyOf(reuse);
     }
@@ -39,6 +42,12 @@ public record FetchOptions(
     /** The defaults, with an idle timeout. */
     public static FetchOptions givingUpAfter(long seconds) {
         return of(null, seconds, null);
+    }
+
+    /** These options for a question that somebody waits for, such as a listing or a comparison. It never waits without a limit. */
+    public FetchOptions forLookup() {
+        long seconds = Objects.requireNonNullElse(idleTimeoutSeconds, LOOKUP_TIMEOUT_SECONDS);
+        return new FetchOptions(from, seconds, transport, reuse, pauseAtPercent);
     }
 
     public FetchOptions withReuse(List<String> paths) {

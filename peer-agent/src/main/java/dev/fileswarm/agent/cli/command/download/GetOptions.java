@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
@@ -20,6 +21,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +70,8 @@ final class GetOptions {
             names = "--give-up-after",
             paramLabel = Seconds.LABEL,
             converter = Seconds.class,
-            description = "Fail after this long without a source (default: keep waiting).")
+            description =
+                    "Fail after this long without a source (default: keep waiting, except for a past version of a sync).")
     @Nullable
     Long giveUpAfter;
 
@@ -133,8 +136,15 @@ final class GetOptions {
         TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks)
                 .chosenBy(source.version(), released)
                 .at(source.path());
+        // The members of a sync have moved on from such a version, so none of them comes back with its files.
+        boolean isOvertaken = source.version().selector() instanceof Reference.Version
+                && SyncMark.in(version.attributes()) != SyncMark.NONE
+                && Objects.equals(version.completeCopies(), 0);
         return new FetchRequest.Tree(
-                version.body().toString(), tree, delete ? target(path).deleting() : target(path), fetchOptions());
+                version.body().toString(),
+                tree,
+                delete ? target(path).deleting() : target(path),
+                isOvertaken ? fetchOptions().forLookup() : fetchOptions());
     }
 
     private FetchTarget target(Path path) {

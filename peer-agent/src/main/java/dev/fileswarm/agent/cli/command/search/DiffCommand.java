@@ -84,7 +84,8 @@ public final class DiffCommand extends Command {
             names = "--give-up-after",
             paramLabel = Seconds.LABEL,
             converter = Seconds.class,
-            description = "Fail if no machine with an index is online for this long.")
+            description = "Fail if no machine with an index is online for this long (default: "
+                    + FetchOptions.LOOKUP_TIMEOUT_SECONDS + ").")
     @Nullable
     Long giveUpAfter;
 
@@ -183,8 +184,11 @@ public final class DiffCommand extends Command {
         // A call that is repeated with another agent continues at the change that was being printed.
         Deque<TreeDiff.Change> unpatched = new ArrayDeque<>(List.of(changes.next()));
         return agent().call(agent -> {
-            PatchPrinter printer =
-                    new PatchPrinter(invocation(), agent, FetchOptions.of(null, giveUpAfter, null), history);
+            PatchPrinter printer = new PatchPrinter(
+                    invocation(),
+                    agent,
+                    FetchOptions.of(null, giveUpAfter, null).forLookup(),
+                    history);
             for (; !unpatched.isEmpty(); unpatched.removeFirst()) {
                 TreeDiff.Change change = unpatched.getFirst();
                 printer.print(change, fields(change), before, after)

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
@@ -70,7 +71,8 @@ public final class LsCommand extends Command {
             names = "--give-up-after",
             paramLabel = Seconds.LABEL,
             converter = Seconds.class,
-            description = "Fail if no machine with the index is online for this long.")
+            description = "Fail if no machine with the index is online for this long (default: "
+                    + FetchOptions.LOOKUP_TIMEOUT_SECONDS + ").")
     @Nullable
     Long giveUpAfter;
 

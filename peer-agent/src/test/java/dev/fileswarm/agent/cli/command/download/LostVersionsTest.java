@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -127,6 +128,29 @@ class LostVersionsTest {
     }
 
     @Test
+    void a_lookup_without_a_source_fails_by_itself() throws Exception {
+        succeed(anna, "withdraw", artifact + ":v1");
+        String synced = artifact + "-synced";
+        succeed(anna, "sync", source.toString(), synced, "--readers", "ben");
+        await().until(() -> anna.run("ls", synced).out().contains("notes"));
+        succeed(anna, "withdraw", source.toString());
+
+        List<CompletableFuture<CommandLineRunner.Ran>> lookups = List.of(
+                start("ls", artifact),
+                start("diff", artifact + ":v1", artifact),
+                start("verify", source.toString(), artifact),
+                get(artifact + "/notes", target.toString(), "--dry-run"),
+                get(synced + ":v2/notes", target.toString()));
+
+        for (CompletableFuture<CommandLineRunner.Ran> lookup : lookups)
+            assertThat(lookup.get().status()).as(lookup.get().err()).isEqualTo(5);
+        assertThat(lookups.getFirst().get().err())
+                .contains(
+                        "no machine that is online has the list of the files of " + artifact + ":v1",
+                        "versions " + artifact);
+    }
+
+    @Test
     void a_get_says_that_an_offered_file_has_changed_and_names_the_command_for_the_new_one() throws Exception {
         Path file = offerAndEdit();
         String name = file.getFileName().toString();
@@ -212,8 +236,11 @@ class LostVersionsTest {
     }
 
     private CompletableFuture<CommandLineRunner.Ran> get(String reference, String output, String... options) {
-        String[] arguments = Stream.concat(Stream.of("get", reference, "-o", output), Stream.of(options))
-                .toArray(String[]::new);
+        return start(Stream.concat(Stream.of("get", reference, "-o", output), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private CompletableFuture<CommandLineRunner.Ran> start(String... arguments) {
         return CompletableFuture.supplyAsync(() -> ben.run(arguments), Thread::startVirtualThread);
     }
 }
