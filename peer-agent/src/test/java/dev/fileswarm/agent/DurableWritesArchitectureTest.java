@@ -70,7 +70,7 @@ class DurableWritesArchitectureTest {
                                 "ContentFolder PendingUpload RangeJournal",
                                 "keep resume data, which is checked before it is used"),
                         entry(
-                                "Allowance GuestLinkStore HistoryBudget IncomingFiles PushAdvice ServerPorts",
+                                "Allowance GuestLinkStore HistoryBudget IncomingFiles MarkerFolder PushAdvice ServerPorts",
                                 "keep notes and marks that may be lost"),
                         entry(
                                 "BackgroundAgent FailureLog FatalErrors HookLog StandardStreams",
@@ -96,6 +96,7 @@ class DurableWritesArchitectureTest {
                                 "ArtifactReader ChainIndexes ContentFolder FileHashes PartFile StagingFolder TableFile UntouchedFiles",
                                 "keep caches and resume data"),
                         entry("LocalApiAddress RosterFile", "describe processes, which a power cut ends too"),
+                        entry("MarkerFolder", "syncs the folder after all of its changes"),
                         entry("HistoryClock", "may fall behind, which only delays an expiry"),
                         entry("ShellCommand", "creates an empty file")));
     }

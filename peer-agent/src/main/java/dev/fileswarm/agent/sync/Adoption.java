@@ -8,6 +8,7 @@ import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
+import dev.fileswarm.agent.sync.plan.Restores;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Base;
 import dev.fileswarm.agent.sync.table.Local;
@@ -50,11 +51,10 @@ final class Adoption {
                 if (had.number() < version.number()) table.remember(new ChainPosition.Parent(had.number(), had.tree()));
             }
             table.remember(id);
-            long marker = disk.renewMarker();
+
             table.update(
-                    state -> state.at(isOneVersion ? new TableState.Head(id, version.size(), version.files()) : null)
-                            .marked(marker));
-            table.commit(/* isDurable= */ true);
+                    state -> state.at(isOneVersion ? new TableState.Head(id, version.size(), version.files()) : null));
+            Restores.mark(table, disk);
         }
     }
 }

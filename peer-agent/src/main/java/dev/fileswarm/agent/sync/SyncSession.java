@@ -288,6 +288,7 @@ final class SyncSession implements AutoCloseable {
 
     void retry(boolean isHeldUp) throws IOException {
         replica.become(role(isHeldUp));
+        replica.lookAtDisks();
         long waiting = local.count(
                 Obstacle.Reason.FETCHING,
                 Obstacle.Reason.NO_SOURCE,
@@ -309,7 +310,7 @@ final class SyncSession implements AutoCloseable {
     void rest() throws IOException {
         host.saved().note(record -> record.selecting(table.state().selection()));
         host.saved().flush();
-        replica.checkpoint();
+        replica.renewMarker();
         exchange.rest(/* isComplete= */ replica.hasCaughtUp() && table.hasSelected());
         file.compact();
     }
@@ -362,6 +363,7 @@ final class SyncSession implements AutoCloseable {
     /** Lets the paths go on that wait for one of these values of {@code --allow}. */
     void confirm(List<String> allowed) {
         if (allowsDeletions(allowed)) replica.confirmDeletions();
+        WaitingPaths.answerDisks(allowed, replica);
         if (allowed.contains(Finding.Kind.EXCLUDED.word())) replica.confirmFormerlyIgnored();
     }
 
@@ -467,11 +469,6 @@ final class SyncSession implements AutoCloseable {
         @Override
         public Collection<String> mounts() {
             return host.saved().get().mounts();
-        }
-
-        @Override
-        public void foundMount(String mount) {
-            host.saved().note(record -> record.withMount(mount));
         }
 
         /** Later on, the user has chosen the other rules, or would not miss their files. */

@@ -5,12 +5,15 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.sync.disk.Obstacles;
+import dev.fileswarm.agent.sync.plan.Mounts;
+import dev.fileswarm.agent.sync.plan.Replica;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -38,6 +41,7 @@ final class WaitingPaths {
             Obstacle.Reason.HELD_DELETION,
             Obstacle.Reason.HELD_INCOMING_DELETION,
             Obstacle.Reason.IGNORED,
+            Obstacle.Reason.DISK_CHANGED,
             Obstacle.Reason.KEPT_BACK,
             Obstacle.Reason.WAS_IGNORED,
             Obstacle.Reason.LINK_LEADS_OUTSIDE,
@@ -52,6 +56,11 @@ final class WaitingPaths {
 
     private static final String IGNORING = "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out";
     private static final String AFTER_CRASH = "after a crash, open and close it once";
+
+    /** With a mount point appended, these are the two values of {@code --allow} that accept its disk. */
+    private static final String KEEPING_DISK = "disk:";
+
+    private static final String DELETING_DISK = "deletion:";
 
     private final SyncRecord sync;
     private final List<WatchStatus.Waiting> causes = new ArrayList<>();
@@ -138,6 +147,7 @@ final class WaitingPaths {
                                 .command("rollback " + ShellWord.of(sync.target()))
                                 .and("; to accept it: ")
                                 .command(sync.arguments("sync") + " --allow deletion"));
+            case DISK_CHANGED -> paths.forEach(point -> addDisk(point, Mounts.Change.valueOf(detail)));
             case KEPT_BACK ->
                 addAllowable(
                         names + describeFinding(detail), IGNORING + "; to publish it: ", allowanceFor(detail, paths));
@@ -199,6 +209,36 @@ final class WaitingPaths {
         }
     }
 
+    private void addDisk(String point, Mounts.Change change) {
+        String problem = switch (change) {
+            case CAME -> ", where a disk has been mounted";
+            case WENT -> ", whose disk is not mounted";
+            case REPLACED -> ", where another disk is mounted than before";
+        };
+        String command = sync.arguments("sync") + " --allow ";
+        Advice remedy = Advice.of(
+                        "it goes on when the mounts are as before; to sync what is there now, and fetch the missing files: ")
+                .command(command + ShellWord.of(KEEPING_DISK + point))
+                .and("; to delete those on every machine instead: ")
+                .command(command + ShellWord.of(DELETING_DISK + point));
+        causes.add(new WatchStatus.Waiting(
+                TreePaths.quote(point) + problem,
+                remedy.text(),
+                remedy.commands(),
+                KEEPING_DISK + point,
+                DELETING_DISK + point));
+    }
+
+    /** Passes on the answers about mount points that are among a command's allowances. */
+    static void answerDisks(List<String> allowed, Replica replica) {
+        for (String word : allowed) {
+            if (word.startsWith(KEEPING_DISK))
+                replica.acceptDisk(word.substring(KEEPING_DISK.length()), /* deletesMissing= */ false);
+            else if (word.startsWith(DELETING_DISK))
+                replica.acceptDisk(word.substring(DELETING_DISK.length()), /* deletesMissing= */ true);
+        }
+    }
+
     private static String describeFinding(String kind) {
         return switch (Finding.Kind.valueOf(kind.toUpperCase(Locale.ROOT))) {
             case RESTRICTED -> ", whose read access is restricted here";
@@ -221,10 +261,12 @@ final class WaitingPaths {
     private void addAllowable(String problem, String beforeCommand, String allowance) {
         Advice remedy =
                 Advice.of(beforeCommand).command(sync.arguments("push") + " --allow " + ShellWord.of(allowance));
-        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands(), allowance));
+        causes.add(new WatchStatus.Waiting(
+                problem, remedy.text(), remedy.commands(), allowance, /* allowDeletion= */ null));
     }
 
     private void add(String problem, Advice remedy) {
-        causes.add(new WatchStatus.Waiting(problem, remedy.text(), remedy.commands(), /* allow= */ null));
+        causes.add(new WatchStatus.Waiting(
+                problem, remedy.text(), remedy.commands(), /* allow= */ null, /* allowDeletion= */ null));
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.store;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
+import dev.fileswarm.agent.platform.files.FileStatus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -82,6 +83,24 @@ public final class Volume {
     public boolean hasFixedModes() {
         if (hasFixedModes == null) hasFixedModes = ignoresChmod();
         return hasFixedModes;
+    }
+
+    /**
+     * Whether the files have numbers of their own. A file system that cannot show one number under two names makes them up at each mount, as
+     * FAT and many of FUSE do. Fails if the folder is not writable, or full.
+     */
+    public boolean hasFileNumbers() throws IOException {
+        Path probe = Files.createFile(PartNames.probeIn(folder, "number"));
+        Path link = PartNames.probeIn(folder, "name");
+        try {
+            return FileStatus.of(Files.createLink(link, probe)).isSameFile(FileStatus.of(probe));
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            Files.createFile(link); // fails if the link has failed for lack of room
+            return false;
+        } finally {
+            Files.deleteIfExists(link);
+            Files.deleteIfExists(probe);
+        }
     }
 
     /** Whether only this kernel changes the files, so that their ctimes follow its clock and inotify sees the changes. */

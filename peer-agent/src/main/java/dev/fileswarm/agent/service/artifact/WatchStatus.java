@@ -90,12 +90,14 @@ public record WatchStatus(
      * Some paths that wait for the same cause, and the remedy.
      *
      * @param allow the value of {@code --allow} that publishes them; null if none does
+     * @param allowDeletion for a mount point, the value that also deletes the files which are missing there; otherwise null
      */
     public record Waiting(
             String problem,
             String advice,
             @NotPrinted List<Advice.Command> commands,
-            @Nullable String allow) {
+            @Nullable String allow,
+            @Nullable String allowDeletion) {
         public Advice remedy() {
             return new Advice(Advice.Kind.GENERAL, advice, commands);
         }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.displaced.StepProbe;
@@ -18,10 +19,10 @@ import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.files.FileStatus;
-import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sync.plan.Folder;
 import dev.fileswarm.agent.sync.table.Local;
@@ -36,8 +37,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -55,15 +54,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class DiskFolder implements Folder {
     private static final char UNDECODED = '\ufffd';
+    private static final int MAX_NAMED_MISSING = 5;
 
     /** What the folder needs of its sync. */
     public interface Owner {
         Journal.Terms terms();
 
-        /** The mount points that the folder is known to have. */
+        /** The mount points in the sync's record. */
         Collection<String> mounts();
-
-        void foundMount(String mount);
 
         /** Hears once of each path that is left out. */
         void leftOut(String path, LeftOutReason reason);
@@ -85,12 +83,15 @@ public final class DiskFolder implements Folder {
     private final Path root;
     private final PathTable table;
     private final IgnoreRules rules;
-    private MountTable mountTable = MountTable.current();
+    private final MarkerFolder marker;
+    private final FolderDisks disks;
 
     public DiskFolder(Parts parts) throws AgentException {
         this.parts = parts;
         this.root = parts.root;
         this.table = parts.table;
+        this.marker = new MarkerFolder(root);
+        this.disks = new FolderDisks(root);
         this.rules = new IgnoreRules(root, FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles());
     }
 
@@ -239,9 +240,6 @@ public final class DiskFolder implements Folder {
 
     private Optional<Obstacle> obstacleToFolder(PathRow row, FileStatus status) throws IOException {
         Path location = locate(row.path());
-        if (mountTable.has(location)) parts.owner.foundMount(location.toString());
-        else if (parts.owner.mounts().contains(location.toString()) && !MountTable.isMounted(location))
-            return Optional.of(Obstacle.Reason.UNREADABLE.with("nothing is mounted there"));
         boolean isNew = !row.isTracked()
                 && !row.disk().isOpenFolder()
                 && parts.owner.terms().sharesCopies();
@@ -266,7 +264,7 @@ public final class DiskFolder implements Folder {
 
     @Override
     public Collection<String> list(String path) throws IOException {
-        if (path.isEmpty()) mountTable = MountTable.current();
+        if (path.isEmpty()) disks.readMountPoints();
         Set<String> names = namesIn(locate(path));
         if (!Ability.SYMBOLIC_LINKS.isAvailable())
             table.children(path).filter(DiskFolder::carriesLink).forEach(row -> names.add(TreePaths.name(row.path())));
@@ -395,31 +393,62 @@ public final class DiskFolder implements Folder {
         }
     }
 
-    /** The marker is an empty folder, which Git and most comparisons pass over. No copy of it gets its ctime. */
     @Override
-    public long readMarker() throws IOException {
-        FileStatus status = FileStatus.ifExists(markerOf(root));
-        return status == null
-                ? 0
-                : (31 * status.identity().modifiedNanos() + status.identity().changedNanos()) | 1;
+    public Marker readMarker() throws IOException {
+        return marker.read(disks.keepsFileNumbers(""));
     }
 
     @Override
-    public long renewMarker() throws IOException {
-        Path marker = markerOf(root);
-        if (Files.notExists(marker, LinkOption.NOFOLLOW_LINKS)) Files.createDirectory(marker);
-        Files.setLastModifiedTime(marker, FileTime.from(Instant.now()));
-        Stream.of(marker, root).forEach(DurableFiles::syncFolder);
-        return readMarker();
+    public long writeMarker(long generation) throws IOException {
+        marker.write(generation);
+        return readMarker().stamp();
     }
 
-    private static Path markerOf(Path root) {
-        return root.resolve(OwnFiles.SYNC_PREFIX);
+    @Override
+    public boolean keepsFileNumbers(String path) {
+        return disks.keepsFileNumbers(path);
+    }
+
+    @Override
+    public boolean isNewToDisk(PathRow row) {
+        return disks.isNew(row.path(), row.base().identity());
+    }
+
+    @Override
+    public void tellRestored() {
+        parts.listener.on(new AgentEvent.Warning(
+                root + " or this machine's home looks restored from a backup, so missing and outdated files are"
+                        + " fetched again, and any other file that differs becomes a conflict copy"));
+    }
+
+    @Override
+    public void tellMissing(PathList paths) {
+        parts.listener.on(
+                new AgentEvent.Warning(
+                        "the sync of " + root + " fetches " + paths.names(MAX_NAMED_MISSING)
+                                + " again, because the folder may have been restored from a backup: its "
+                                + OwnFiles.SYNC_PREFIX
+                                + " was changed or removed, or files were copied over it; if you meant to delete that, wait a moment and delete it again"));
+    }
+
+    @Override
+    public Collection<String> mountPoints() {
+        return disks.readMountPoints();
+    }
+
+    @Override
+    public Collection<String> formerMountPoints() {
+        return disks.pointsAmong(parts.owner.mounts());
+    }
+
+    @Override
+    public @Nullable String diskAt(String path, boolean isFolder) {
+        return disks.diskAt(path, isFolder);
     }
 
     /** Deletes what a sync has put into a folder. */
     public static void unmark(Path root) throws IOException {
         new Staging(root).delete();
-        Folders.deleteRecursively(markerOf(root));
+        Folders.deleteRecursively(new MarkerFolder(root).location());
     }
 }

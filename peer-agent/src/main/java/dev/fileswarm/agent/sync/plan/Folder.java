@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.plan;
 
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -7,6 +8,7 @@ import dev.fileswarm.protocol.chain.PathEntry;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +52,40 @@ public interface Folder {
     /** Renames durably, to a path that is free. */
     Outcome rename(PathRow from, String to) throws IOException;
 
-    /** A value that changes if the folder is restored or recreated. It is 0 if the folder has no marker. */
-    long readMarker() throws IOException;
+    Marker readMarker() throws IOException;
 
-    /** Gives the marker a value that it has never had, and returns that. */
-    long renewMarker() throws IOException;
+    /** Gives the marker this generation and no other, durably, and returns its stamp. */
+    long writeMarker(long generation) throws IOException;
+
+    /** Whether the disk of a path keeps a file's number and ctime when it is mounted again. */
+    boolean keepsFileNumbers(String path);
+
+    /** Whether the file at a row's path was created after its base was recorded. */
+    boolean isNewToDisk(PathRow row);
+
+    /** Tells the user that the folder or the home has been restored. */
+    void tellRestored();
+
+    /** Tells the user that these files are fetched again, since their absence is in doubt. */
+    void tellMissing(PathList paths);
+
+    /** Returns the mount points in the folder, as far as the system lists them, and brings {@link #diskAt} up to date. */
+    Collection<String> mountPoints();
+
+    /** The mount points that version 0.10 has recorded outside the table. */
+    Collection<String> formerMountPoints();
+
+    /** Identifies the disk that is mounted at an existing path, in a way that outlasts mounting it again. Null if it is no mount point. */
+    @Nullable
+    String diskAt(String path, boolean isFolder);
+
+    /**
+     * What the folder's marker has.
+     *
+     * @param generations one, unless it is lost or a backup has been copied over it
+     * @param stamp a value that differs if the marker has been changed or copied; 0 if the folder has no marker
+     */
+    record Marker(Set<Long> generations, long stamp) {}
 
     /**
      * One path that is to change.

@@ -205,6 +205,7 @@ final class Moves {
 
     /** Call this when the disk has the move. */
     void moveBases(Move move, long version) {
+        new Mounts(table, folder).follow(move.from, move.to);
         boolean isNameTaken = table.get(move.from).disk().exists();
         if (isNameTaken) renamed.add(move.from);
         for (PathRow row : table.subtree(move.from)) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync.plan;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.sync.plan.Moves.Move;
 import dev.fileswarm.agent.sync.table.Base;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -49,7 +50,17 @@ record OwnMoves(PathTable table, Folder folder) {
         return !arrival.disk().isFolder()
                 || table.below(source.path())
                         .anyMatch(inner -> inner.base().entry() instanceof PathEntry.File
-                                && Moves.isSameFile(inner, table.get(move.apply(inner.path()))));
+                                && Moves.isSameFile(inner, table.get(move.apply(inner.path())))
+                                && !mayHaveStayed(inner));
+    }
+
+    /** A disk that numbers its files anew may give one the number of its twin in another folder. */
+    private boolean mayHaveStayed(PathRow row) {
+        FileIdentity former = row.base().identity();
+        FileIdentity found = row.disk().identity();
+        return found.sizeBytes() == former.sizeBytes()
+                && found.modifiedNanos() == former.modifiedNanos()
+                && !folder.keepsFileNumbers(row.path());
     }
 
     /** Where the disk has what the bases know by this path. */

@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.sync.plan;
 
-import dev.fileswarm.agent.sync.table.Base;
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.PathRow;
-import dev.fileswarm.agent.sync.table.Revision;
 import dev.fileswarm.protocol.chain.PathEntry;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,20 +55,5 @@ final class Planner {
                 && head instanceof PathEntry.File theirs
                 && mine.content().equals(theirs.content());
         return differsInModeAlone ? Step.TAKE : Step.CONFLICT;
-    }
-
-    /**
-     * Replaces a doubted base that the disk does not have. A missing or an outdated file is then taken, and any other difference from the
-     * head is a conflict. So a restore deletes and reverts nothing.
-     */
-    static PathRow withoutDoubt(PathRow row, Sources sources) {
-        if (!row.base().isDoubted() || row.disk().obstacle() != null) return row;
-        PathEntry disk = row.disk().entry();
-        boolean isOutdated = row.head().exists()
-                && disk instanceof PathEntry.File file
-                && sources.isFormer(row.path(), file.content());
-        return row.with(Base.of(isOutdated ? new Revision(disk, 0, 0, Revision.UNKNOWN_AUTHOR) : Revision.NONE))
-                .with(PathRow.Hold.NONE)
-                .agreed();
     }
 }

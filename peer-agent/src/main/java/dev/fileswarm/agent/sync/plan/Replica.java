@@ -14,6 +14,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  *   <li>Members that reach each other and the tracker end with equal folders, and then make no further version.
  *   <li>A path delays only itself, and a machine that is offline delays only its own files.
  *   <li>A restore of the tracker, the table or the folder deletes and reverts nothing.
+ * <li>A disk that comes or goes in the folder deletes and publishes nothing until a person accepts that.
  *   <li>A large deletion spreads only if a person confirms it.
  *   <li>A member that takes a part deletes nothing for lacking it, and gives up only files that another member keeps.
  *   <li>Ignored files and a reader's edits stay on their machine.
@@ -49,6 +51,8 @@ public final class Replica {
     private final Member member;
     private final PathTable table;
     private final Scanner scanner;
+    private final Restores restores;
+    private final Mounts mounts;
 
     private Role role;
     private boolean isScanned;
@@ -60,14 +64,43 @@ public final class Replica {
         this.member = member;
         this.table = member.table();
         this.scanner = new Scanner(table, member.folder());
+        this.restores = new Restores(member);
+        this.mounts = new Mounts(table, member.folder());
         this.role = role;
+        mounts.takeOver();
     }
 
     /** Examines paths that may have changed. Both ends of a move have to come before the next step. */
     public void look(Collection<String> paths) {
         if (!isScanned || paths.isEmpty()) return;
         scanner.look(paths);
+        restores.inspect(paths.stream().map(table::get));
         unreadAtStart().forEach(member.folder()::read);
+    }
+
+    /** Examines the mount points, as each step does. Call it from time to time, since no event says that a disk has come or gone. */
+    public void lookAtDisks() {
+        if (isScanned) look(mounts.findPoints());
+    }
+
+    /**
+     * Lets the paths at a mount point go on with the disk that is there now, if they wait for that. Returns whether they did.
+     *
+     * @param deletesMissing whether the differences are the user's changes. Otherwise they count as after a restore
+     */
+    public boolean acceptDisk(String point, boolean deletesMissing) {
+        lookAtDisks();
+        if (!table.get(point).disk().isBlockedBy(Obstacle.Reason.DISK_CHANGED)) return false;
+        if (!deletesMissing) restores.doubt(point, /* isRestored= */ true);
+        mounts.accept(point);
+        scanner.look(point, /* isDeep= */ true);
+        if (deletesMissing)
+            table.below(point)
+                    .filter(row -> row.base().exists() && !row.disk().exists())
+                    .forEach(row -> table.put(row.with(PathRow.Hold.CONFIRMED)));
+        unreadAtStart().forEach(member.folder()::read);
+        table.commit(/* isDurable= */ true);
+        return true;
     }
 
     /** Makes the next step examine every path, as after events were lost. */
@@ -138,7 +171,10 @@ public final class Replica {
      * then found a member that keeps all of that version. So two members that narrow at once never rely on each other.
      */
     public void narrow(ChainPosition.Parent kept) throws IOException, InterruptedException {
-        if (!table.state().isNarrowing() || hasWork() || isRestored() || !table.knows(Annex.Mark.of(kept))) return;
+        lookAtDisks();
+        if (table.count(Obstacle.Reason.DISK_CHANGED) > 0) return;
+        if (!table.state().isNarrowing() || hasWork() || !restores.isIntact() || !table.knows(Annex.Mark.of(kept)))
+            return;
         delivered(kept);
         boolean isDone = new Narrowing(table, member.folder()).run(kept.number());
         table.update(state -> state.selecting(state.selection(), /* narrows= */ !isDone));
@@ -155,6 +191,7 @@ public final class Replica {
                                 Obstacle.Reason.STAYS_LOCAL,
                                 Obstacle.Reason.HELD_DELETION,
                                 Obstacle.Reason.UNPUBLISHED,
+                                Obstacle.Reason.DISK_CHANGED,
                                 Obstacle.Reason.UNREADABLE)
                         .allMatch(reason -> table.count(reason) == 0);
     }
@@ -194,7 +231,8 @@ public final class Replica {
     }
 
     public void step() throws AgentException, IOException, InterruptedException {
-        if (isRestored()) doubt();
+        lookAtDisks();
+        if (restores.check()) isScanned = false;
         if (!isScanned) {
             // The scan may have met only one end of a move. The caller has the other among its events.
             scanAll();
@@ -203,29 +241,29 @@ public final class Replica {
         hasBegun |= unreadAtStart().findAny().isEmpty();
         if (!hasBegun) return;
 
+        Map<String, String> disks = table.state().folder().disks();
         if (isBehind) member.tag().read(table, new Incoming(member));
+        if (!disks.equals(table.state().folder().disks())) lookAtDisks(); // a move has taken a mount point along
         isBehind = true; // a change whose answer is lost may be published
-        Round round = new Round(member, role, /* mayOnlyRead= */ !hasOnlyRead);
+        Round round = new Round(member, restores, role, /* mayOnlyRead= */ !hasOnlyRead);
         isBehind = !round.run();
         hasOnlyRead = round.hasOnlyRead();
         table.commit(/* isDurable= */ false);
+        restores.tellMissing();
     }
 
     private boolean isKnownIntact() {
         try {
-            return !isRestored();
+            return restores.isIntact();
         } catch (IOException e) {
             return false;
         }
     }
 
-    private boolean isRestored() throws IOException {
-        return member.folder().readMarker() != table.state().marker()
-                || table.state().marker() == 0;
-    }
-
     private void scanAll() throws IOException {
         scanner.lookAtAll();
+        mounts.knowAll();
+        restores.inspect(table.list(PathTable.Index.UNREAD));
         if (!hasBegun) {
             Arrays.stream(Obstacle.Reason.values()).forEach(this::retry);
             unreadAtStart().forEach(member.folder()::read);
@@ -238,27 +276,8 @@ public final class Replica {
         return hasBegun ? Stream.empty() : table.list(PathTable.Index.UNREAD);
     }
 
-    /** The folder or the table has been restored or recreated, so the bases may be newer or older than the files. */
-    private void doubt() throws IOException {
-        table.below("").forEach(row -> {
-            if (row.base().exists()) table.put(row.with(row.base().doubted()).with(Local.UNSEEN));
-            else if (row.disk().entry() != null) table.put(row.with(Local.UNSEEN));
-            table.commitIfLarge();
-        });
-        table.update(state -> state.aboutToSend(null));
-        table.commit(/* isDurable= */ true);
-        isScanned = false;
-        renewMarker();
-    }
-
     /** Makes all earlier copies of the table recognisable. Call it when the folder comes to rest after a change. */
-    public void checkpoint() throws IOException {
-        if (!isRestored()) renewMarker();
-    }
-
-    private void renewMarker() throws IOException {
-        long value = member.folder().renewMarker();
-        table.update(state -> state.marked(value));
-        table.commit(/* isDurable= */ true);
+    public void renewMarker() throws IOException {
+        restores.renew();
     }
 }

@@ -39,6 +39,7 @@ final class Round {
     private final Member member;
     private final PathTable table;
     private final Replica.Role role;
+    private final Restores restores;
     private final Moves moves;
     private final OwnMoves ownMoves;
     private final Draft draft;
@@ -52,7 +53,8 @@ final class Round {
     private boolean isConfirmed;
 
     /** @param mayOnlyRead whether to end after starting to hash new files, so that they share a version with their folders */
-    Round(Member member, Replica.Role role, boolean mayOnlyRead) {
+    Round(Member member, Restores restores, Replica.Role role, boolean mayOnlyRead) {
+        this.restores = restores;
         this.mayOnlyRead = mayOnlyRead;
         this.member = member;
         this.table = member.table();
@@ -92,7 +94,10 @@ final class Round {
     }
 
     private List<PathRow> dueRows() {
-        return table.list(PathTable.Index.DUE).limit(MAX_ROWS).toList();
+        return table.list(PathTable.Index.DUE)
+                .limit(MAX_ROWS)
+                .map(restores::review)
+                .toList();
     }
 
     boolean hasOnlyRead() {
@@ -126,7 +131,7 @@ final class Round {
     }
 
     private void plan(List<PathRow> rows) throws IOException, InterruptedException {
-        for (PathRow row : rows) table.put(Planner.withoutDoubt(table.agreed(table.get(row.path())), member.sources()));
+        for (PathRow row : rows) table.put(restores.withoutDoubt(table.agreed(table.get(row.path()))));
         List<PathRow> sent = new ArrayList<>();
         List<String> taken = new ArrayList<>();
         for (PathRow due : rows) {

@@ -122,8 +122,13 @@ record Scanner(PathTable table, Folder folder) {
         examineChildren("", folder.list(""), /* isDeep= */ true);
     }
 
-    /** Says what is at a path. The folder leaves out only new paths, and a line leaves out a synced one too. */
+    /** Says what is at a path. */
     private Local find(PathRow row) {
+        return new Mounts(table, folder).judge(row, findByRules(row));
+    }
+
+    /** The folder leaves out only new paths, and a line leaves out a synced one too. */
+    private Local findByRules(PathRow row) {
         Local found = folder.examine(row);
         if (!found.exists() || !row.isTracked()) return found;
         try {
@@ -196,10 +201,18 @@ record Scanner(PathTable table, Folder folder) {
         }
     }
 
-    void observe(PathRow row, Local found) {
+    void observe(PathRow row, Local seen) {
+        Mounts mounts = new Mounts(table, folder);
+        Local found = seen.exists() ? seen : mounts.judge(row, seen);
+        if (found.isBlockedBy(Obstacle.Reason.DISK_CHANGED) && !found.equals(row.disk()))
+            mounts.forgetBelow(row.path());
         set(row, found);
         boolean isIgnored = found.isBlockedBy(Obstacle.Reason.IGNORED);
         if (found.isOpenFolder() || (found.obstacle() != null && !isIgnored)) return;
+        if (!isIgnored && mounts.hasPointBelow(row.path())) {
+            table.children(row.path()).forEach(inner -> observe(inner, Local.ABSENT));
+            return;
+        }
         table.below(row.path()).forEach(inner -> {
             Local disk = inner.disk();
             if (!isIgnored || !inner.isTracked()) set(inner, Local.ABSENT);

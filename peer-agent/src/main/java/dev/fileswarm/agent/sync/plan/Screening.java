@@ -70,7 +70,8 @@ final class Screening {
         if (!row.isTracked() && row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
             return row.disk().isListed();
         Planner.Step step = Planner.decide(row);
-        if (step == Planner.Step.READ) return false;
+        // The ignore files of a disk that waits for an answer do not count.
+        if (step == Planner.Step.READ || new Mounts(table, folder).hides(row.path())) return false;
         // An ignore file that cannot be used would stop its folder on every machine.
         if (step == Planner.Step.SEND && ScanOptions.isIgnoreFile(TreePaths.name(row.path()))) {
             var _ = folder.isListed(row.path(), row.disk().isFolder());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * A sync as the home stores it, beside its table.
  *
  * @param path the folder's real path
- * @param mounts the mount points above and in the folder. A disk that is not mounted must not pass for deleted files
+ * @param mounts the mount points at and above the folder. A record of version 0.10 also has those in it, which the table takes over
  * @param adopts whether the table has yet to take its bases from the folder's working copy
  * @param recent newest first
  * @param selection the one that a new table begins with. It follows the table's
@@ -75,12 +75,6 @@ public record SyncRecord(
 
     public SyncRecord as(SyncRole next) {
         return new SyncRecord(format, path, artifact, tag, next, mounts, adopts, recent, selection, isPaused);
-    }
-
-    public SyncRecord withMount(String mount) {
-        List<String> all =
-                Stream.concat(mounts.stream(), Stream.of(mount)).distinct().toList();
-        return new SyncRecord(format, path, artifact, tag, role, all, adopts, recent, selection, isPaused);
     }
 
     public SyncRecord selecting(PathSelection next) {

@@ -26,6 +26,8 @@ public record Obstacle(Reason reason, String detail) {
         /** A program is still writing the file. */
         UNFINISHED,
         UNREADABLE,
+        /** It is a mount point at which a disk has come or gone. */
+        DISK_CHANGED,
         /** It is a socket, a pipe or a device. */
         SPECIAL,
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -69,6 +70,8 @@ public final class PathTable implements TreeState {
     private volatile TableState state;
     private PathFilter filter;
     private int uncommittedRows;
+    private boolean hasNewBases;
+    private BooleanSupplier beforeBases = () -> false;
 
     public PathTable(Storage storage) {
         this.storage = storage;
@@ -121,8 +124,15 @@ public final class PathTable implements TreeState {
                                                 row.path(), row.head().isFolder()))));
     }
 
+    /** Sets what runs before each commit in which a base has another entry. It may change the state, and returns whether it has. */
+    public void beforeCommitOfBases(BooleanSupplier action) {
+        beforeBases = action;
+    }
+
     public void commit(boolean isDurable) {
-        storage.commit(state, isDurable);
+        boolean hasActed = hasNewBases && beforeBases.getAsBoolean();
+        storage.commit(state, isDurable || hasActed);
+        hasNewBases = false;
         uncommittedRows = 0;
     }
 
@@ -165,6 +175,7 @@ public final class PathTable implements TreeState {
 
     private void replace(PathRow former, PathRow row) {
         uncommittedRows++;
+        hasNewBases |= !former.base().revision().has(row.base().entry());
         List<String> formerKeys = keysOf(former);
         List<String> keys = keysOf(row);
         formerKeys.stream().filter(key -> !keys.contains(key)).forEach(storage::removeKey);

@@ -5,6 +5,7 @@ import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.content.TreeId;
 import java.util.Collection;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sending the id of the last change that was sent. Its answer may have been lost
  * @param published the newest version by which this machine has added bytes
  * @param delivered the newest version that another member is known to have had all of
- * @param marker the value of the folder's marker, when this table last renewed it
+ * @param marker the stamp of the folder's marker, when this table last renewed it; 0 in a new table
  * @param sent the recent deletions of this machine
  * @param received those of versions that no sync has checked
  * @param selection the paths that this machine fetches if its disk lacks them
@@ -31,9 +32,24 @@ public record TableState(
         Deletions sent,
         Deletions received,
         PathSelection selection,
-        boolean isNarrowing) {
+        boolean isNarrowing,
+        FolderEvidence folder) {
     public static final TableState NEW = new TableState(
-            null, null, 0, 0, 0, Deletions.NONE, Deletions.NONE, PathSelection.ALL, /* isNarrowing= */ false);
+            null,
+            null,
+            0,
+            0,
+            0,
+            Deletions.NONE,
+            Deletions.NONE,
+            PathSelection.ALL,
+            /* isNarrowing= */ false,
+            FolderEvidence.NEW);
+
+    /** A table of version 0.10 has no state of the folder. */
+    public TableState {
+        folder = Objects.requireNonNullElse(folder, FolderEvidence.NEW);
+    }
 
     /** A version, with the sum of its files' sizes and their number. */
     public record Head(ChainPosition.Parent id, long sizeBytes, long files) {
@@ -46,32 +62,42 @@ public record TableState(
     }
 
     public TableState at(@Nullable Head next) {
-        return new TableState(next, sending, published, delivered, marker, sent, received, selection, isNarrowing);
+        return new TableState(
+                next, sending, published, delivered, marker, sent, received, selection, isNarrowing, folder);
     }
 
     public TableState aboutToSend(@Nullable TreeId change) {
-        return new TableState(head, change, published, delivered, marker, sent, received, selection, isNarrowing);
+        return new TableState(
+                head, change, published, delivered, marker, sent, received, selection, isNarrowing, folder);
     }
 
     public TableState publishedThrough(long version) {
-        return new TableState(head, sending, version, delivered, marker, sent, received, selection, isNarrowing);
+        return new TableState(
+                head, sending, version, delivered, marker, sent, received, selection, isNarrowing, folder);
     }
 
     public TableState deliveredThrough(long version) {
-        return new TableState(head, sending, published, version, marker, sent, received, selection, isNarrowing);
+        return new TableState(
+                head, sending, published, version, marker, sent, received, selection, isNarrowing, folder);
     }
 
     public TableState marked(long value) {
-        return new TableState(head, sending, published, delivered, value, sent, received, selection, isNarrowing);
+        return new TableState(
+                head, sending, published, delivered, value, sent, received, selection, isNarrowing, folder);
     }
 
     public TableState counting(Deletions nextSent, Deletions nextReceived) {
         return new TableState(
-                head, sending, published, delivered, marker, nextSent, nextReceived, selection, isNarrowing);
+                head, sending, published, delivered, marker, nextSent, nextReceived, selection, isNarrowing, folder);
     }
 
     public TableState selecting(PathSelection next, boolean narrows) {
-        return new TableState(head, sending, published, delivered, marker, sent, received, next, narrows);
+        return new TableState(head, sending, published, delivered, marker, sent, received, next, narrows, folder);
+    }
+
+    public TableState with(FolderEvidence next) {
+        return new TableState(
+                head, sending, published, delivered, marker, sent, received, selection, isNarrowing, next);
     }
 
     /** Whether no other member is known to have this base's bytes. */

@@ -47,6 +47,16 @@ class ReplicaSimulationTest {
     }
 
     @Test
+    void a_disk_that_comes_or_goes_deletes_and_publishes_nothing() {
+        Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.OUTAGES, Story.Mishap.KILLS, Story.Mishap.LOST_ANSWERS);
+        forEachSeed(seed -> story(seed, mishaps, /* hasOneAuthor= */ false).withDisks(), story -> {
+            story.run();
+            story.heal();
+            story.team.assertAllIsWell();
+        });
+    }
+
+    @Test
     void a_lone_author_gets_no_conflict_and_keeps_the_folder_as_it_was_left() {
         Set<Story.Mishap> mishaps = EnumSet.of(Story.Mishap.OUTAGES, Story.Mishap.KILLS, Story.Mishap.LOST_ANSWERS);
         forEachSeed(seed -> story(seed, mishaps, /* hasOneAuthor= */ true).reusingNames(), story -> {

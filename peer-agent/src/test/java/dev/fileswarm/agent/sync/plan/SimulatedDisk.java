@@ -9,6 +9,7 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,12 +42,27 @@ class SimulatedDisk {
         }
     }
 
+    /** A disk that can be mounted in the folder. While it is not, it has its paths, each with a leading slash, and the empty one. */
+    record Removable(String name, Map<String, Node> nodes) {}
+
+    static final Folder.Marker NO_MARKER = new Folder.Marker(Set.of(), 0);
+
     final NavigableMap<String, Node> nodes = new TreeMap<>(TreePaths::compare);
 
     /** The paths that have changed since the machine last looked. */
     final Set<String> events = new LinkedHashSet<>();
 
-    long marker;
+    Folder.Marker marker = NO_MARKER;
+
+    /** Null while no other disk is mounted in the folder. */
+    String mountPoint;
+
+    Removable mounted;
+
+    /** What the mounted disk hides. */
+    private Map<String, Node> hidden;
+
+    private final Map<Long, Long> birthsByInode = new HashMap<>();
 
     private final BitSet inodes = new BitSet();
     private long time;
@@ -96,6 +112,7 @@ class SimulatedDisk {
         int inode = isInPlace ? (int) former.identity.inode() : inodes.nextClearBit(1);
         inodes.set(inode);
         long now = tick();
+        if (!isInPlace) birthsByInode.put((long) inode, now);
         return put(path, new Node(entry, new FileIdentity(PathEntry.sizeOf(entry), now, now, inode), Trouble.NONE));
     }
 
@@ -105,7 +122,61 @@ class SimulatedDisk {
         subtree(path).clear();
     }
 
+    /** Writes a file that has the time of its original, as {@code cp -a} does. */
+    void copy(String path, Node original) {
+        FileIdentity copy = write(path, original.entry).identity;
+        put(
+                path,
+                new Node(
+                        original.entry,
+                        new FileIdentity(
+                                copy.sizeBytes(), original.identity.modifiedNanos(), copy.changedNanos(), copy.inode()),
+                        Trouble.NONE));
+    }
+
+    boolean isCreatedAfter(String path, long time) {
+        return !nodes.containsKey(path)
+                || birthsByInode.get(nodes.get(path).identity.inode()) > time;
+    }
+
+    /** Returns a disk with these files at its top. */
+    Removable format(String name, Map<String, PathEntry> files) {
+        Set<String> unheard = new LinkedHashSet<>(events);
+        write(name, PathEntry.FOLDER);
+        files.forEach((path, entry) -> write(name + "/" + path, entry));
+        events.retainAll(unheard);
+        return new Removable(name, exchange(name, Map.of()));
+    }
+
+    /** Mounts a disk over a folder. That has no event. */
+    void mount(String folder, Removable other) {
+        hidden = exchange(folder, other.nodes);
+        mountPoint = folder;
+        mounted = other;
+    }
+
+    Removable unmount() {
+        events.addAll(subtree(mountPoint).keySet());
+        Removable removed = new Removable(mounted.name, exchange(mountPoint, hidden));
+        mountPoint = null;
+        return removed;
+    }
+
+    /** Whether a path is the mount point, or lies above it. It cannot be deleted then. */
+    boolean holdsMount(String path) {
+        return mountPoint != null && TreePaths.isWithin(mountPoint, path);
+    }
+
+    private Map<String, Node> exchange(String folder, Map<String, Node> next) {
+        Map<String, Node> former = new LinkedHashMap<>();
+        subtree(folder).forEach((path, node) -> former.put(path.substring(folder.length()), node));
+        subtree(folder).clear();
+        next.forEach((path, node) -> nodes.put(folder + path, node));
+        return former;
+    }
+
     void move(String from, String to) {
+        if (holdsMount(from)) mountPoint = to + mountPoint.substring(from.length());
         delete(to);
         Map<String, Node> moved = new LinkedHashMap<>(subtree(from));
         subtree(from).clear();
@@ -133,13 +204,13 @@ class SimulatedDisk {
         return node;
     }
 
-    /** The same entries in new files, with a new marker. */
+    /** The same entries in new files, with a marker of another generation. */
     void restore(Map<String, PathEntry> backup) {
         List.copyOf(nodes.keySet()).forEach(this::delete);
         backup.forEach((path, entry) -> {
             if (isFolder(TreePaths.parent(path))) write(path, entry);
         });
-        marker = tick();
+        marker = new Folder.Marker(Set.of(-tick()), tick());
     }
 
     SortedMap<String, PathEntry> entries() {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -81,6 +82,14 @@ class SimulatedMachine implements Folder, Tag, Sources {
     boolean hasStaleRules;
 
     boolean hasUnreadableRules;
+    boolean isMarkerReadOnly;
+
+    /** The disk that was last unmounted, and its mount point. */
+    SimulatedDisk.Removable unplugged;
+
+    String unpluggedFrom;
+    List<String> formerMountPoints = List.of();
+    final List<String> notices = new ArrayList<>();
 
     private boolean isHeldUp;
     private boolean isChanged;
@@ -211,6 +220,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     boolean hearOfOthers() {
+        replica.lookAtDisks();
         replica.become(role());
         team.running()
                 .filter(other -> !other.equals(this) && other.table.hasAll())
@@ -280,7 +290,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
     boolean step() {
         try {
             if (!replica.hasWork()) {
-                if (isChanged) replica.checkpoint();
+                if (isChanged) replica.renewMarker();
                 isChanged = false;
                 return false;
             }
@@ -413,6 +423,8 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     private Optional<Outcome> refusalOf(PathRow row) {
+        if (row.path().equals(disk.mountPoint))
+            return Optional.of(new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone()));
         SimulatedDisk.Node node = disk.nodes.get(row.path());
         boolean isExpected = node == null
                 ? !row.disk().exists()
@@ -446,14 +458,52 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     @Override
-    public long readMarker() {
+    public Marker readMarker() {
         return disk.marker;
     }
 
     @Override
-    public long renewMarker() {
-        disk.marker = disk.tick();
-        return disk.marker;
+    public long writeMarker(long generation) throws IOException {
+        mayBeKilled();
+        if (isMarkerReadOnly) throw new IOException("the marker cannot be written");
+        disk.marker = new Marker(Set.of(generation), disk.tick());
+        mayBeKilled();
+        return disk.marker.stamp();
+    }
+
+    @Override
+    public boolean keepsFileNumbers(String path) {
+        return true;
+    }
+
+    @Override
+    public boolean isNewToDisk(PathRow row) {
+        return disk.isCreatedAfter(row.path(), row.base().identity().changedNanos());
+    }
+
+    @Override
+    public void tellRestored() {
+        notices.add("restored");
+    }
+
+    @Override
+    public void tellMissing(PathList paths) {
+        notices.add("missing " + paths.paths());
+    }
+
+    @Override
+    public Collection<String> mountPoints() {
+        return Stream.ofNullable(disk.mountPoint).toList();
+    }
+
+    @Override
+    public Collection<String> formerMountPoints() {
+        return formerMountPoints;
+    }
+
+    @Override
+    public String diskAt(String path, boolean isFolder) {
+        return path.equals(disk.mountPoint) ? disk.mounted.name() : null;
     }
 
     @Override

@@ -134,6 +134,7 @@ final class SimulatedTeam {
     }
 
     void move(SimulatedMachine machine, String from, String to) {
+        if (from.equals(machine.disk.mountPoint)) unplug(machine);
         log(machine.name + " moves " + from + " to " + to);
         if (from.equals(ScanOptions.IGNORE_FILE)) reveal(machine);
         machine.disk.contents(from).forEach(secrets::remove);
@@ -147,6 +148,7 @@ final class SimulatedTeam {
     /** A reader cannot discard what another machine has, unless the tag has already taken the reader's move of it for a deletion. */
     private void change(SimulatedMachine machine, String path, Runnable change) {
         if (path.equals(ScanOptions.IGNORE_FILE)) reveal(machine);
+        if (machine.disk.holdsMount(path)) unplug(machine);
         List<ContentId> former = machine.disk.contents(path).toList();
         change.run();
         for (ContentId content : former) {
@@ -158,6 +160,30 @@ final class SimulatedTeam {
                 .filter(content ->
                         machine.discarded.contains(content) && hasMoved(machine, content) && !isInTag(content))
                 .forEach(alive::remove);
+    }
+
+    /** Mounts a new disk with one file, which must not be published until the user has accepted the disk. */
+    void plugForeign(SimulatedMachine machine, String folder, String name) {
+        PathEntry.File file = machine.disk.fileOf(++writes);
+        secrets.put(file.content(), machine);
+        plug(machine, folder, machine.disk.format("disk" + writes, Map.of(name, file)));
+    }
+
+    /** A write that only a hidden folder or an unmounted disk has need not survive. */
+    void plug(SimulatedMachine machine, String folder, SimulatedDisk.Removable disk) {
+        log(machine.name + " mounts " + disk.name() + " at " + folder);
+        List<ContentId> hidden = machine.disk.contents(folder).toList();
+        machine.disk.mount(folder, disk);
+        lose(machine, hidden);
+    }
+
+    void unplug(SimulatedMachine machine) {
+        if (machine.disk.mountPoint == null) return;
+        log(machine.name + " unmounts " + machine.disk.mountPoint);
+        machine.unpluggedFrom = machine.disk.mountPoint;
+        List<ContentId> gone = machine.disk.contents(machine.unpluggedFrom).toList();
+        machine.unplugged = machine.disk.unmount();
+        lose(machine, gone);
     }
 
     private boolean hasMoved(SimulatedMachine machine, ContentId content) {

@@ -53,6 +53,7 @@ final class Story {
     private final Map<SimulatedMachine, SortedMap<String, PathEntry>> folders = new HashMap<>();
     private SimulatedTracker.Backup trackerBackup;
     private boolean reusesNames;
+    private boolean hasDisks;
 
     /** @param hasOneAuthor whether only the first machine's user changes files */
     Story(long seed, Set<Mishap> possible, boolean hasOneAuthor, SimulatedTeam.Maker maker) {
@@ -74,10 +75,17 @@ final class Story {
         return this;
     }
 
+    /** Makes disks come and go in the folders, and the markers get lost. */
+    Story withDisks() {
+        hasDisks = true;
+        return this;
+    }
+
     void run() {
         for (int count = 10 + random.nextInt(110); count > 0; count--) {
             if (reusesNames && random.nextInt(6) == 0) reuseName(any(authors));
             if (reusesNames && random.nextInt(60) == 0) probeRotation();
+            if (hasDisks && random.nextInt(6) == 0) changeDisk(any(team.machines));
             int choice = random.nextInt(100);
             if (choice < 35) edit(any(authors));
             else if (choice < 70) work(any(team.machines));
@@ -151,6 +159,7 @@ final class Story {
         if (team.isTrackerAway || !author.isWriter || !author.isRunning()) return;
         author.holdUp(false);
         team.settle();
+        team.now = team.now.plusSeconds(60); // right after a restore, a missing path is fetched again
         String prefix = "ring" + team.tracker.nextId().tree().content().shortForm() + "-";
         int size = 1 + random.nextInt(3);
         for (int at = 0; at < size; at++) team.write(author, prefix + at + "/file");
@@ -219,6 +228,37 @@ final class Story {
                         .containsEntry(path, file);
             team.assertStatusIsTrue(machine);
         }
+    }
+
+    private void changeDisk(SimulatedMachine machine) {
+        if (machine.isGone) return;
+        String path = anyPath(machine);
+        int choice = random.nextInt(8);
+        if (choice == 0) {
+            team.log("the marker of " + machine.name + " is lost");
+            machine.disk.marker = SimulatedDisk.NO_MARKER;
+        } else if (choice < 3) {
+            acceptDisks(machine);
+        } else if (machine.disk.mountPoint != null) {
+            team.unplug(machine);
+        } else if (choice < 6 && machine.unplugged != null && machine.disk.isFolder(machine.unpluggedFrom)) {
+            team.plug(machine, machine.unpluggedFrom, machine.unplugged);
+        } else if (machine.disk.isFolder(path) && !machine.disk.isIgnored(path)) {
+            team.plugForeign(machine, path, any(names));
+        }
+    }
+
+    private boolean acceptDisks(SimulatedMachine machine) {
+        if (!machine.isRunning()) return false;
+        List<PathRow> points =
+                machine.table.waitingFor(Obstacle.Reason.DISK_CHANGED).toList();
+        machine.spare();
+        for (PathRow point : points) {
+            team.log(machine.name + " accepts the disk at " + point.path());
+            team.reveal(machine);
+            machine.replica.acceptDisk(point.path(), /* deletesMissing= */ false);
+        }
+        return !points.isEmpty();
     }
 
     private void answerHold(SimulatedMachine machine) {
@@ -348,6 +388,7 @@ final class Story {
             if (random.nextBoolean()) folders.get(machine).remove(anyPath(machine));
             return;
         }
+        team.unplug(machine);
         List<ContentId> former = machine.disk.contents("").toList();
         machine.disk.restore(folders.getOrDefault(machine, new TreeMap<>()));
         team.log("the folder of " + machine.name + " is restored to " + SimulatedTeam.describe(machine.disk.entries()));
@@ -393,6 +434,11 @@ final class Story {
     }
 
     private boolean help(SimulatedMachine machine) {
+        // A mount point cannot be deleted or renamed.
+        if (machine.disk.mountPoint != null && machine.table.count(Obstacle.Reason.NOT_WRITABLE) > 0) {
+            team.unplug(machine);
+            return true;
+        }
         List<PathRow> inTheWay = machine.table
                 .waitingFor(Obstacle.Reason.IGNORED_FILES_IN_THE_WAY)
                 .toList();
@@ -405,6 +451,6 @@ final class Story {
             team.reveal(machine);
             machine.replica.confirmFormerlyIgnored();
         }
-        return !inTheWay.isEmpty() || isHeld || hasSecrets;
+        return acceptDisks(machine) || !inTheWay.isEmpty() || isHeld || hasSecrets;
     }
 }
