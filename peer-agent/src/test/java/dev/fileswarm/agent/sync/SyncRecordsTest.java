@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.LongStream;
+import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.TreeChanges;
@@ -173,6 +175,28 @@ class SyncRecordsTest extends SyncFixture {
         anna();
         await().until(() -> Files.exists(log.resolveSibling(first)));
         assertThat(textAt(history, before, "a.txt")).isEqualTo("first");
+    }
+
+    @Test
+    void a_table_that_takes_its_last_versions_again_records_each_once() throws Exception {
+        share(List.of(), List.of());
+        agents.stop("anna");
+        Path table = fileInHome("table.mv");
+        byte[] earlier = Files.readAllBytes(table);
+        awaitEqual(List.of("anna"));
+        saveAndPublish("a.txt", "second");
+        long lost = saveAndPublish("a.txt", "third");
+        agents.stop("anna");
+        Files.write(table, earlier);
+
+        awaitVersion(lost, State.CURRENT);
+        long last = saveAndPublish("a.txt", "fourth");
+
+        HistoryStore history = AgentInternals.of(agents.agent("anna")).watches().syncs().parts().history();
+        assertThat(history.records(ARTIFACT.artifact()).steps())
+                .map(step -> step.version().number())
+                .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
+        assertThat(textAt(agents.agent("anna").history(), Instant.MAX, "a.txt")).isEqualTo("fourth");
     }
 
     private String restoredMode(Instant time, String path) throws Exception {
