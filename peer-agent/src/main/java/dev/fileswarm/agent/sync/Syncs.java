@@ -222,9 +222,6 @@ public final class Syncs implements AutoCloseable {
         return 0;
     }
 
-    /** Does nothing, since the records follow the tables. */
-    public void exportAll() {}
-
     /** Makes the syncs look at their tags now, after this machine has moved one. */
     public void checkTags() {
         drivers.values().forEach(SyncDriver::lookAtTag);

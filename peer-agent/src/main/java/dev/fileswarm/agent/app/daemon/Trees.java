@@ -119,7 +119,6 @@ record Trees(
     @Override
     public UpdatePreview previewUpdate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        watched.syncs().exportAll();
         return estimates.preview(request, listener);
     }
 
@@ -140,7 +139,6 @@ record Trees(
 
     @Override
     public TreeChanges edits(FolderStatus folder) throws AgentException, IOException, InterruptedException {
-        watched.syncs().exportAll();
         return shared.workingCopies().edits(folder);
     }
 
@@ -312,7 +310,6 @@ record Trees(
 
     private TagChange rollBackChain(ChainWriter chain, PushTarget target, boolean further)
             throws AgentException, IOException, InterruptedException {
-        watched.syncs().exportAll();
         ArtifactVersion restored = chain.rollbackTarget(target, further);
         if (restored.files() == 0)
             throw ErrorCode.NO_PREVIOUS_VERSION.exception(
