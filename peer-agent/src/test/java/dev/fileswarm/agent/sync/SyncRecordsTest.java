@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.LongStream;
-import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
+import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.AgentService;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -192,7 +192,11 @@ class SyncRecordsTest extends SyncFixture {
         awaitVersion(lost, State.CURRENT);
         long last = saveAndPublish("a.txt", "fourth");
 
-        HistoryStore history = AgentInternals.of(agents.agent("anna")).watches().syncs().parts().history();
+        HistoryStore history = AgentInternals.of(agents.agent("anna"))
+                .watches()
+                .syncs()
+                .parts()
+                .history();
         assertThat(history.records(ARTIFACT.artifact()).steps())
                 .map(step -> step.version().number())
                 .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
