@@ -12,6 +12,7 @@ import dev.fileswarm.agent.sync.disk.RecentChanges;
 import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.agent.sync.state.Event;
 import dev.fileswarm.agent.sync.store.StoredTable;
+import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,17 +73,23 @@ final class FolderWatch implements AutoCloseable {
         String path =
                 location.equals(root) ? RecentChanges.ALL : PathNames.current().treePath(root, location);
         if (path.startsWith(OwnFiles.SYNC_PREFIX)) return;
-        boolean hasVanished;
         try {
             FileStatus found = FileStatus.ifExists(location);
             if (changes.isOwn(path, found)) return;
-            hasVanished = found == null && isTracked(path);
+            if (found == null) noteAbsence(path);
+            else if (found.kind() != FileStatus.Kind.FOLDER) changes.add(path, System.nanoTime());
+            else changes.addFolder(path, found.identity().inode(), System.nanoTime());
         } catch (IOException unreadable) {
-            hasVanished = false;
+            changes.add(path, System.nanoTime());
         }
-        if (hasVanished) changes.addVanished(path, System.nanoTime());
-        else changes.add(path, System.nanoTime());
         host.tell(Event.News.PATH_TOUCHED);
+    }
+
+    private void noteAbsence(String path) {
+        PathRow row = file.ask(() -> table.get(path)).orElse(null);
+        if (row != null && !row.isTracked()) changes.add(path, System.nanoTime());
+        else if (row == null || !row.disk().isFolder()) changes.addVanished(path, System.nanoTime());
+        else changes.addVanishedFolder(path, row.disk().identity().inode(), System.nanoTime());
     }
 
     private boolean isUnwatched(Path location) {

@@ -52,6 +52,20 @@ public final class ConflictNames {
         return name.contains(SHARED_MARK) && SHARED_NAME.matcher(name).matches();
     }
 
+    /** How the paths of all published conflict copies of the same file begin. Empty unless this path is such a copy. */
+    public static Optional<String> sharedPrefixOf(String path) {
+        return isShared(TreePaths.name(path))
+                ? Optional.of(path.substring(0, path.lastIndexOf(SHARED_MARK) + SHARED_MARK.length()))
+                : Optional.empty();
+    }
+
+    /** Whether a conflict copy and another path beside it are copies of the same file. */
+    public static boolean areOfOneFile(String copy, String other) {
+        return originOf(TreePaths.name(copy))
+                .map(Origin::original)
+                .equals(originOf(TreePaths.name(other)).map(Origin::original));
+    }
+
     public static boolean isOfEitherKind(String name) {
         return name.contains(" (conflict") && (isOne(name) || isShared(name));
     }

@@ -6,9 +6,11 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
@@ -48,6 +50,10 @@ public final class RecentChanges {
     /** The times until which the vanished paths wait, in the order of their events. */
     @GuardedBy("this")
     private final SequencedMap<String, Long> vanished = new LinkedHashMap<>();
+
+    /** The folders among those, by their inodes. */
+    @GuardedBy("this")
+    private final Map<Long, String> vanishedFolders = new HashMap<>();
 
     @GuardedBy("this")
     private long firstNanos;
@@ -103,6 +109,19 @@ public final class RecentChanges {
         vanished.put(path, now + timing.vanishedNanos());
     }
 
+    /** The same for a folder, which {@link #addFolder} may find again by its inode. */
+    public synchronized void addVanishedFolder(String path, long inode, long now) {
+        addVanished(path, now);
+        if (inode != 0) vanishedFolders.put(inode, path);
+    }
+
+    /** Notes a folder that exists. If it has just vanished under another name, both ends of the move are known, and need not rest. */
+    public synchronized void addFolder(String path, long inode, long now) {
+        add(path, now);
+        String former = vanishedFolders.remove(inode);
+        if (former != null) vanished.remove(former);
+    }
+
     /** Whether a path has vanished that {@link #take} has yet to return. */
     public synchronized boolean hasVanished() {
         return !vanished.isEmpty();
@@ -125,7 +144,15 @@ public final class RecentChanges {
         List<String> paths = List.copyOf(untaken);
         untaken.clear();
         vanished.clear();
+        vanishedFolders.clear();
         return paths;
+    }
+
+    /** The paths that {@link #take} has yet to return. It has none while an ignore file is being saved, since the rules may be wrong. */
+    synchronized List<String> peek() {
+        return untaken.stream().anyMatch(path -> ScanOptions.isIgnoreFile(TreePaths.name(path)))
+                ? List.of()
+                : untaken.stream().filter(path -> !path.equals(ALL)).toList();
     }
 
     /** How much longer a file must rest. The longer it has been changing, the longer that is. Empty if it has had no event lately. */
