@@ -25,13 +25,13 @@ final class Publishing implements AutoCloseable {
      */
     SyncReport run(List<String> allowed, String message, boolean rereadsEdits, AgentListener listener)
             throws AgentException, InterruptedException {
-        driver.order(session -> session.beginPublishing(allowed, message, rereadsEdits));
+        driver.order(session -> session.requests().beginPublishing(allowed, message, rereadsEdits));
         SyncReport report = driver.awaitPublished();
         if (report.problem() != null || allowed.isEmpty()) return report;
-        driver.order(session -> session.confirm(allowed));
+        driver.order(session -> session.requests().confirm(allowed));
         WatchStatus.Unshared before = report.status().unshared();
         long held = before.heldDeletions() + before.heldIncomingDeletions();
-        if (SyncSession.allowsDeletions(allowed) && held > 0)
+        if (SyncRequests.allowsDeletions(allowed) && held > 0)
             listener.on(new AgentEvent.Note("confirmed the deletion of " + Count.of(held, "file")));
         return driver.awaitPublished();
     }
@@ -39,6 +39,6 @@ final class Publishing implements AutoCloseable {
     @Override
     public void close() {
         driver.tell(Event.Command.END_PUBLISHING);
-        driver.session().ifPresent(open -> open.post(open::endPublishing));
+        driver.session().ifPresent(open -> open.post(open.requests()::endPublishing));
     }
 }

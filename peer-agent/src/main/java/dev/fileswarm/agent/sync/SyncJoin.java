@@ -48,7 +48,8 @@ final class SyncJoin {
     /** @param adopts whether a new table has begun with the files of a working copy */
     void publish(Publishing publishing, boolean adopts) throws AgentException, InterruptedException {
         PathSelection selection = request.selection();
-        if (selection != null && (former != null || adopts)) driver.order(session -> session.select(selection));
+        if (selection != null && (former != null || adopts))
+            driver.order(session -> session.requests().select(selection));
         if (driver.record().isPaused()) return;
         boolean isPromoted = former != null && former.role() != driver.record().role();
         publishing.run(request.allowed(), "", /* rereadsEdits= */ isPromoted, listener);
@@ -78,7 +79,7 @@ final class SyncJoin {
         PathSelection selection = request.selection();
         if (selection != null
                 && selection.hasPatterns()
-                && !driver.ask(session -> session.hasFileIn(selection.filter())))
+                && !driver.ask(session -> session.requests().hasFileIn(selection.filter())))
             listener.on(new AgentEvent.Warning("the patterns match no file of "
                     + driver.record().artifact() + " at present; check their spelling"));
     }

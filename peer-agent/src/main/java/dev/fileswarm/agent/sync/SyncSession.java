@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sync;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.LeftFile;
-import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
@@ -14,8 +13,6 @@ import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
-import dev.fileswarm.agent.service.review.Finding;
-import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.FileReads;
 import dev.fileswarm.agent.sync.disk.PathReview;
@@ -56,7 +53,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -102,7 +98,7 @@ final class SyncSession implements AutoCloseable {
     private final ChainTag tag;
     private final DiskFolder disk;
     private final FileReads reads;
-    private final PathReview review;
+    private final SyncRequests requests;
     private final FileExchange exchange;
     private final Chronicle chronicle;
     private final FolderWatch watch;
@@ -132,7 +128,7 @@ final class SyncSession implements AutoCloseable {
             SyncCache cache = new SyncCache(home.resolve("cache"), parts.room());
             ServedCheckpoint checkpoints = open(parts.openCheckpoint(home.resolve(CHECKPOINTS)));
             this.chronicle = open(new Chronicle(parts, sync, file, table, cache, host.copy()));
-            this.review =
+            PathReview review =
                     new PathReview(root, sync.artifact(), parts.publisher().privateFolders());
             this.reads = open(new FileReads(
                     new FileReads.Parts(root, timing, changes, review, cache, parts.hashes(), this::isWriter),
@@ -161,6 +157,7 @@ final class SyncSession implements AutoCloseable {
                             InstantSource.system()),
                     role(/* isHeldUp= */ false));
             this.local = new FolderActions(table, replica, disk);
+            this.requests = new SyncRequests(this, table, replica, tag, review);
             dispatchFetches();
             isOpen = true;
         } finally {
@@ -225,7 +222,7 @@ final class SyncSession implements AutoCloseable {
         look(watch.follow() ? List.of(RecentChanges.ALL) : paths);
     }
 
-    private void look(List<String> paths) {
+    void look(List<String> paths) {
         chronicle.touched(paths);
         local.look(paths);
     }
@@ -348,50 +345,10 @@ final class SyncSession implements AutoCloseable {
         replica.become(Replica.Role.READER);
     }
 
-    // The requests of commands
-
-    /** Looks at every path for a command, whose allowances and message apply until {@link #endPublishing}. */
-    void beginPublishing(List<String> allowed, String message, boolean rereadsEdits) {
-        review.allow(allowed);
-        tag.setMessage(message);
-        look(List.of(RecentChanges.ALL));
-        askForTag();
-        Stream.of(Obstacle.Reason.KEPT_BACK, Obstacle.Reason.UNFINISHED).forEach(replica::reread);
-        if (rereadsEdits) replica.reread(Obstacle.Reason.STAYS_LOCAL);
-    }
-
-    /** Lets the paths go on that wait for one of these values of {@code --allow}. */
-    void confirm(List<String> allowed) {
-        if (allowsDeletions(allowed)) replica.confirmDeletions();
-        WaitingPaths.answerDisks(allowed, replica);
-        if (allowed.contains(Finding.Kind.EXCLUDED.word())) replica.confirmFormerlyIgnored();
-    }
-
-    static boolean allowsDeletions(List<String> allowed) {
-        return allowed.contains(Finding.Kind.DELETION.word()) || allowed.contains(Finding.Kind.EMPTY.word());
-    }
-
-    void endPublishing() {
-        review.allow(List.of());
-        tag.setMessage("");
-        announceVersion();
-    }
-
-    void select(PathSelection selection) {
-        replica.select(selection);
-    }
-
-    long takeBackDeletions(String path) {
-        return replica.takeBackDeletions(path);
-    }
-
     // Questions
 
-    boolean hasFileIn(PathFilter filter) {
-        return table.below("")
-                .anyMatch(row -> row.head().exists()
-                        && !row.head().isFolder()
-                        && filter.selects(row.path(), /* isFolder= */ false));
+    SyncRequests requests() {
+        return requests;
     }
 
     /** What has been left out while a command was publishing. */

@@ -209,7 +209,7 @@ public final class Syncs implements AutoCloseable {
         for (SyncDriver driver : drivers.values()) {
             if (!driver.record().folder().equals(folder)) continue;
             driver.awaitPublished();
-            long count = driver.ask(session -> session.takeBackDeletions(path));
+            long count = driver.ask(session -> session.requests().takeBackDeletions(path));
             if (count == 0) return 0;
             SyncPush.requireRunning(driver.record());
             SyncReport report = driver.await(SyncReport::isIdle);

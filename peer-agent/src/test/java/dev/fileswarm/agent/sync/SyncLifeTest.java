@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.SyncsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -17,6 +20,7 @@ import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -38,6 +42,40 @@ class SyncLifeTest extends SyncFixture {
 
     private static boolean succeeds(String... command) throws Exception {
         return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    }
+
+    @Test
+    void a_sync_that_is_repeated_while_the_home_is_full_goes_on_when_there_is_room() throws Exception {
+        Path home = Files.createDirectories(agents.home("ben"));
+        try (SmallDisk _ = SmallDisk.mount(home, 32 << 10)) {
+            shareWithBen();
+            SmallDisk.fill(home.resolve("ballast"));
+            Throwable _ = catchThrowable(() -> trees("ben").sync(joining("ben", false), NOBODY));
+            Files.delete(home.resolve("ballast"));
+
+            save("ben", "a.txt", "after the full disk");
+
+            awaitFile("anna", "a.txt", "after the full disk");
+            agents.stop("ben");
+        }
+    }
+
+    @Test
+    @Needs(Ability.FILE_MODES)
+    void a_push_right_after_a_save_publishes_the_file_that_it_allows() throws Exception {
+        share(List.of(), List.of());
+        for (int delayMillis = 0; delayMillis < 20; delayMillis++) {
+            String name = "diary-" + delayMillis;
+            Path draft = Files.writeString(folder.resolve(name), name);
+            Files.move(
+                    Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------")),
+                    docs.resolve(name));
+            Thread.sleep(delayMillis); // so that some pushes begin while the file is being read
+            PushRequest push = PushRequest.of(docs, PushTarget.parse("docs"))
+                    .allowed(List.of(name))
+                    .build();
+            assertThat(anna().push(push, NOBODY).version().files()).isEqualTo(4 + delayMillis);
+        }
     }
 
     @Test

@@ -227,7 +227,6 @@ class SyncRecordsTest extends SyncFixture {
         Files.move(
                 Files.setPosixFilePermissions(Files.writeString(folder.resolve("diary"), "dear"), ownerOnly),
                 docs.resolve("diary"));
-        awaitState("anna", State.HELD, "diary");
         anna().push(
                         PushRequest.of(docs, PushTarget.parse("docs"))
                                 .allowed(List.of("diary"))
