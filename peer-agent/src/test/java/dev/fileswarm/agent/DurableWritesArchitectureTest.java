@@ -93,7 +93,8 @@ class DurableWritesArchitectureTest {
                                 "DiskFolder Intake Push Restorer SnapshotWriter Subtrees SyncFetches TreePlacement Displacement",
                                 "move content"),
                         entry(
-                                "ArtifactReader ChainIndexes ContentFolder FileHashes PartFile StagingFolder TableFile UntouchedFiles",
+                                "ArtifactReader ChainIndexes ContentFolder FileHashes FormerIndexes PartFile StagingFolder"
+                                        + " TableFile UntouchedFiles",
                                 "keep caches and resume data"),
                         entry("LocalApiAddress RosterFile", "describe processes, which a power cut ends too"),
                         entry("MarkerFolder", "syncs the folder after all of its changes"),
