@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,5 +115,21 @@ class SyncIgnoreFilesTest extends SyncFixture {
 
         save("anna", "sub/" + ScanOptions.IGNORE_FILE, "data/raw\n");
         awaitFile("ben", "sub/b.txt", "edited");
+    }
+
+    @Test
+    void the_log_of_a_crashed_database_stays_here_when_the_database_is_deleted() throws Exception {
+        shareWithBen(null);
+        save("anna", "k.db", "SQLite format 3\0");
+        Files.move(
+                Files.write(folder.resolve("draft"), HexFormat.of().parseHex("377f0682002de218")),
+                docs.resolve("k.db-wal"));
+        awaitState("anna", State.WAITING, "was not closed");
+
+        Files.delete(docs.resolve("k.db"));
+
+        await().until(() -> statusOf("anna").state() == State.CURRENT);
+        flush("anna", "ben");
+        assertThat(folderOf("ben").resolve("k.db-wal")).doesNotExist();
     }
 }

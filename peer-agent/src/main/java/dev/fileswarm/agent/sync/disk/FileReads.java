@@ -11,7 +11,11 @@ import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.IgnoreRules;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.platform.Ability;
@@ -190,10 +194,28 @@ public final class FileReads implements AutoCloseable {
         IncompleteFiles incomplete = new IncompleteFiles();
         incomplete.expect(jobs.stream().map(job -> job.file));
         forEach(jobs, job -> job.result = tryRead(job, incomplete, lane));
+        dropListedFiles(jobs);
         if (!parts.isWriter.getAsBoolean()) return jobs;
         keepBackPrivateFiles(jobs);
         cacheAll(jobs, jobs.size() < MIN_PARALLEL_FILES ? null : lane.currentImport());
         return jobs;
+    }
+
+    /** A line may have come since the files were examined. What was written after it must reach neither the cache nor the table. */
+    private void dropListedFiles(List<Job> jobs) {
+        IgnoreRules rules = new IgnoreRules(parts.root, ScanOptions.DEFAULT);
+        for (Job job : jobs) {
+            PathRow row = job.row;
+            if (job.result.entry() == null || ScanOptions.isIgnoreFile(TreePaths.name(row.path()))) continue;
+            try {
+                if (rules.lists(
+                        row.path(),
+                        (row.head().exists() ? row.head() : row.base().revision()).isFolder()))
+                    job.result = Local.UNSEEN;
+            } catch (ScanException unusable) {
+                job.result = Local.UNSEEN;
+            }
+        }
     }
 
     /** One thread tries all equal files, since the first of them may have changed by now. */
@@ -251,11 +273,13 @@ public final class FileReads implements AutoCloseable {
         FileStatus status = FileStatus.of(file, LinkOption.NOFOLLOW_LINKS);
         FileIdentity identity = status.identity();
         if (status.kind() != FileStatus.Kind.FILE) return Local.UNSEEN;
+        boolean isLog = WorkFiles.isLog(file);
+        if (isLog && !row.isTracked() && !WorkFiles.isPendingLog(file)) return Local.UNSEEN; // it is left out by now
         boolean hasRested = awaitRest(row.path(), identity);
         Optional<String> sign = hasRested ? incomplete.reasonFor(file) : Optional.of(CHANGING);
         Optional<String> unfinished = sign.filter(_ -> !hasRested || !parts.review.allowsUnfinished(row.path()));
         // No allowance publishes a database without its transactions.
-        if (WorkFiles.isLog(file) || (sign.isPresent() && WorkFiles.hasPendingLog(file)))
+        if (isLog || (sign.isPresent() && WorkFiles.hasPendingLog(file)))
             unfinished = Optional.of(WorkFiles.PENDING_LOG);
         if (unfinished.isPresent())
             return blocked(

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.tree.displaced.Displacement;
 import dev.fileswarm.agent.content.tree.displaced.Expectation;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.history.Replacement;
@@ -162,7 +163,7 @@ final class Placer {
         if (obstacle.isEmpty()
                 && found != null
                 && found.kind() == FileStatus.Kind.FILE
-                && (Companions.holdsPath(job.location) || inUse.contains(job.row.path(), job.location)))
+                && (WorkFiles.holdsPath(job.location) || inUse.contains(job.row.path(), job.location)))
             obstacle = Optional.of(Obstacle.Reason.OPEN.with(inUse.problem().orElse("")));
         if (obstacle.isPresent()) job.refusal = new Folder.Outcome.Failed(obstacle.get());
         else if (!DiskFolder.isAsKnown(found, job.row)) job.refusal = new Folder.Outcome.Stale();

@@ -114,7 +114,9 @@ final class Draft {
             boolean isSent = !above.isGuarded()
                     && Planner.decide(above) == Planner.Step.SEND
                     && !above.base().isDoubted();
-            if (edit != null || above.isGuarded() || (head != null && (!isSent || above.hold() == PathRow.Hold.HELD)))
+            // The name of a folder that was synced is no secret, and the files in it have their own guards.
+            boolean isSecret = above.isGuarded() && !above.base().exists();
+            if (edit != null || isSecret || (head != null && (!isSent || above.hold() == PathRow.Hold.HELD)))
                 return false;
             wanted.add(new Edit(above.path(), head, PathEntry.FOLDER));
         }
