@@ -16,6 +16,7 @@ import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.h2.mvstore.MVStoreException;
@@ -32,6 +33,7 @@ final class FolderWatch implements AutoCloseable {
     private final DiskFolder disk;
     private final WorkBudget.Job audits;
     private final ChangeEvents events;
+    private Collection<String> mountPoints;
     private volatile boolean isClosed;
 
     /** The events of one folder come in a row, and the rules judge them all alike. An outdated value only lets needless events through. */
@@ -54,6 +56,7 @@ final class FolderWatch implements AutoCloseable {
         this.table = table;
         this.disk = disk;
         this.audits = audits;
+        this.mountPoints = disk.mountPoints();
         this.events = new ChangeEvents(this::touched, () -> host.tell(Event.News.EVENTS_LOST));
     }
 
@@ -61,6 +64,15 @@ final class FolderWatch implements AutoCloseable {
     boolean follow() throws IOException {
         // An ignore file that is being saved may be missing for a moment.
         return changes.isEmpty() && events.follow(root, this::isUnwatched);
+    }
+
+    /** A disk that has been mounted has no events until {@link #follow} starts them afresh. Returns whether that is due. */
+    boolean noteMounts() {
+        Collection<String> former = mountPoints;
+        mountPoints = disk.mountPoints();
+        if (mountPoints.equals(former)) return false;
+        events.renew();
+        return true;
     }
 
     /** Why the operating system cannot watch the folder; null if it can. */

@@ -286,6 +286,7 @@ final class SyncSession implements AutoCloseable {
     void retry(boolean isHeldUp) throws IOException {
         replica.become(role(isHeldUp));
         replica.lookAtDisks();
+        if (watch.noteMounts()) lookAtEvents(List.of());
         long waiting = local.count(
                 Obstacle.Reason.FETCHING,
                 Obstacle.Reason.NO_SOURCE,

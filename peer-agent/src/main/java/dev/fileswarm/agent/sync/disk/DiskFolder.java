@@ -428,7 +428,7 @@ public final class DiskFolder implements Folder {
                         "the sync of " + root + " fetches " + paths.names(MAX_NAMED_MISSING)
                                 + " again, because the folder may have been restored from a backup: its "
                                 + OwnFiles.SYNC_PREFIX
-                                + " was changed or removed, or files were copied over it; if you meant to delete that, wait a moment and delete it again"));
+                                + " was changed or removed, or files were copied over it; if that change was yours, wait ten seconds and make it again"));
     }
 
     @Override

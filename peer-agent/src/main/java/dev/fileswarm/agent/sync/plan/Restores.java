@@ -230,7 +230,7 @@ public final class Restores {
         boolean isRestored = table.state().folder().isRestored();
         if (!isRestored && base.exists() && isEdit(row))
             return row.with(new Base(base.revision(), base.identity(), /* isDoubted= */ false, base.unsent()));
-        if (!isRestored && !row.disk().exists() && row.head().exists() && table.selects(row)) {
+        if (!isRestored && row.head().exists() && !row.disk().has(row.head().entry()) && table.selects(row)) {
             if (missing == null) missing = new PathList.Builder();
             missing.add(row.path());
         }

@@ -69,7 +69,8 @@
  * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held' | 'paused',
  *   activity: string, problem: ?string, advice: string, polling: ?string, sync: ?('writer' | 'reader'), behind: ?number,
  *   conflicts: string[], recent: SyncChange[],
- *   unshared: {delivery: string, waiting: {problem: string, advice: string, allow: ?string}[], heldDeletions: number, heldIncomingDeletions: number,
+ *   unshared: {delivery: string, waiting: {problem: string, advice: string, allow: ?string, allowDeletion: ?string}[],
+ *     heldDeletions: number, heldIncomingDeletions: number,
  *     selection: PathSelection, isNarrowing: boolean, mayWrite: boolean, newOwnerKey: ?string}}} Watch
  * @typedef {{include: string[], exclude: string[]}} PathSelection
  * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, moved: number, paths: string[]}} SyncChange

@@ -64,7 +64,27 @@ export function WatchProblem({ watch }) {
   async function allow(cause) {
     const text = `Every member of ${artifact} then gets ${cause.problem}.`;
     if (!(await confirmAction({ title: 'Sync it anyway?', text, action: 'Sync anyway', danger: true }))) return;
-    await post('syncs', { path, name: targetOf(watch), writers: [], readers: [], keepBoth: false, accepted: [cause.allow] });
+    await accept(cause.allow);
+  }
+
+  /**
+   * @param {Watch['unshared']['waiting'][number]} cause a mount point that has changed
+   * @param {boolean} deletes
+   */
+  async function acceptDisk(cause, deletes) {
+    const missing = deletes ? 'deleted on every machine' : 'fetched again';
+    const text = `Every member of ${artifact} then gets what is now in ${cause.problem}. The files that are missing there are ${missing}.`;
+    if (await confirmAction({ title: 'Sync what is there now?', text, action: deletes ? 'Sync and delete' : 'Sync and fetch', danger: true }))
+      await accept(deletes ? cause.allowDeletion : cause.allow);
+  }
+
+  const accept = (/** @type {?string} */ word) => post('syncs', { path, name: targetOf(watch), writers: [], readers: [], keepBoth: false, accepted: [word] });
+
+  /** @param {Watch['unshared']['waiting'][number]} cause */
+  function answersTo(cause) {
+    if (!cause.allowDeletion) return html`<${ActionButton} kind="small" action=${() => allow(cause)}>Sync anyway…<//>`;
+    return html`<${ActionButton} kind="small" action=${() => acceptDisk(cause, false)}>Sync and fetch…<//>${' '}
+      <${ActionButton} kind="small" action=${() => acceptDisk(cause, true)}>Sync and delete…<//>`;
   }
   const causes = unshared.waiting.length < 2 ? [{ problem, advice }] : unshared.waiting.map((cause) => ({ ...cause, problem: `it is waiting for ${cause.problem}` }));
   const held = unshared.heldDeletions + unshared.heldIncomingDeletions;
@@ -81,7 +101,7 @@ export function WatchProblem({ watch }) {
       ${causes.map(
         (cause, at) => html`
           <p class="wrap">${forPage([cause.problem, cause.advice].filter(Boolean).join('; '))}</p>
-          ${unshared.waiting[at]?.allow && html`<p><${ActionButton} kind="small" action=${() => allow(unshared.waiting[at])}>Sync anyway…<//></p>`}
+          ${unshared.waiting[at]?.allow && html`<p>${answersTo(unshared.waiting[at])}</p>`}
         `,
       )}
     <//>`}
