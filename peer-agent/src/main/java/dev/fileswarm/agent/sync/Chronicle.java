@@ -22,6 +22,7 @@ import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Deletions;
+import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.ChainPosition;
@@ -66,6 +67,9 @@ final class Chronicle implements AutoCloseable {
     /** History holds each version's paths in memory, so a large change does not wait for the hourly thinning. */
     private static final int MIN_TRIMMING_EDITS = 500;
 
+    /** While so many files are on their way, copying those that have arrived would delay them. */
+    private static final int MANY_FILES = 1_000;
+
     private final SyncParts parts;
     private final HistoryStore history;
     private final SyncRecord sync;
@@ -82,6 +86,7 @@ final class Chronicle implements AutoCloseable {
 
     private long retryNanos;
     private boolean isRegistered;
+    private boolean hasUncachedFiles;
     private boolean mayServeBodies = true;
 
     /** The number of the table's head; 0 before the first. */
@@ -153,6 +158,10 @@ final class Chronicle implements AutoCloseable {
 
     /** Call this after each step, also after one that has failed. */
     void stepped() {
+        if (hasUncachedFiles && !expectsManyFiles()) {
+            hasUncachedFiles = false;
+            cacheAll();
+        }
         attempt(this::catchUp);
         attempt(() -> isRegistered = isRegistered || copy.register());
         if (!mayServeBodies
@@ -282,6 +291,8 @@ final class Chronicle implements AutoCloseable {
 
     /** A writer caches what it receives, so that history gets that when the user overwrites it. */
     void placed(List<Folder.Placement> placements, boolean isWriter) {
+        boolean cachesNew = !expectsManyFiles();
+        hasUncachedFiles |= isWriter && !cachesNew;
         submit(() -> {
             for (Folder.Placement placement : placements) {
                 if (placement.row().disk().entry() instanceof PathEntry.File former) cache.remove(former.content());
@@ -289,13 +300,19 @@ final class Chronicle implements AutoCloseable {
             for (Folder.Placement placement : placements) {
                 String path = placement.row().path();
                 if (placement.next() != null) modes.read(path, path);
-                if (isWriter && !isClosed) cache(path, placement.next());
+                if (isWriter
+                        && !isClosed
+                        && (cachesNew || placement.row().base().exists())) cache(path, placement.next());
             }
             recordModes();
         });
     }
 
-    /** The same for the files that a new table has adopted. */
+    private boolean expectsManyFiles() {
+        return table.count(Obstacle.Reason.FETCHING) + table.count(PathTable.Index.DUE) >= MANY_FILES;
+    }
+
+    /** The same for the files that a new table has adopted, and for many new ones once they have all arrived. */
     void cacheAll() {
         StoredTable.Frozen rows = file.freeze();
         submit(() -> {

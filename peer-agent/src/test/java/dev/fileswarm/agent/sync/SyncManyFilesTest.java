@@ -4,12 +4,15 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.tree.displaced.StepProbe;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,27 @@ class SyncManyFilesTest extends SyncFixture {
         Files.delete(docs.resolve("new/notes.txt"));
         awaitFile("ben", "new/50.txt", "x".repeat(50 * 333));
         assertThat(awaitEqual(PAIR)).hasSize(2 + 100);
+    }
+
+    @Test
+    void a_writer_caches_many_received_files_once_they_have_arrived() throws Exception {
+        Path prepared = Files.createDirectory(folder.resolve("prepared"));
+        for (int number = 0; number < 1_050; number++)
+            Files.writeString(prepared.resolve(number + ".txt"), "text " + number);
+        agents.stop("ben");
+        Files.move(prepared, docs.resolve("new"));
+        await().until(() -> anna().resolve(Reference.parse(DOCS)).version().files() > 1_050);
+
+        trees("ben");
+
+        await().ignoreExceptions().untilAsserted(() -> {
+            try (Stream<Path> files =
+                    Files.walk(HomeFile.STORE.in(agents.home("ben")).resolve("syncs"))) {
+                assertThat(files.filter(file -> file.getParent().endsWith("cache"))
+                                .count())
+                        .isGreaterThan(1_050);
+            }
+        });
     }
 
     @Test

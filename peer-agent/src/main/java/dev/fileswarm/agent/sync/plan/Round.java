@@ -83,6 +83,7 @@ final class Round {
         hasOnlyRead = mayOnlyRead && role == Replica.Role.WRITER && readNew(rows);
         if (hasOnlyRead) return true;
         plan(rows);
+        if (rows.size() == MAX_ROWS) readAhead();
         try {
             return reverts.isEmpty()
                     ? publish(draft, isConfirmed ? SyncMark.CONFIRMED : SyncMark.AUTOMATIC)
@@ -110,6 +111,15 @@ final class Round {
                 .toList();
         unread.forEach(this::read);
         return !unread.isEmpty();
+    }
+
+    /** Lets the next round's new files be hashed while this round publishes. After a move or a restore, they may need no hashing. */
+    private void readAhead() {
+        if (draft.isEmpty() || table.countVacated() > 0) return;
+        readNew(table.list(PathTable.Index.DUE)
+                .limit(2 * MAX_ROWS)
+                .filter(row -> !row.isTracked())
+                .toList());
     }
 
     private void read(PathRow row) {

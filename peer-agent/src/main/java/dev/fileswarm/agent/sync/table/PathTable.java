@@ -40,15 +40,12 @@ public final class PathTable implements TreeState {
 
     private static final int MAX_UNCOMMITTED_ROWS = 20_000;
 
-    /** Begins the key of a path from which a folder has moved, while an exclusion has stayed with the name. */
-    private static final String LEFT_BEHIND = "l";
-
     private static final HexFormat HEX = HexFormat.of();
 
     /** Sorts after every path and every key of the same index. */
     private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
 
-    /** A set of rows. Its letter is stored. */
+    /** A set of keys. A key has the index's letter, which is stored, then the group in which a lookup finds it, and then a row's path. */
     public enum Index {
         DUE('d'),
         HELD('h'),
@@ -57,12 +54,39 @@ public final class PathTable implements TreeState {
         /** The conflict copies on the disk. */
         CONFLICTS('c'),
         /** The small synced files that have changed, and are not hashed yet. */
-        UNREAD('u');
+        UNREAD('u'),
+        /** The hashed files, by content. */
+        HOLDING('o'),
+        /** The rows whose disk is to get a file, by content. */
+        WANTING('w'),
+        /** The possible targets of moves, by the identity of what the disk has. */
+        ARRIVALS('a'),
+        /** The possible sources of moves, by the identity of the base. */
+        VACATED('v'),
+        /** The parked rows, by reason. */
+        WAITING('r'),
+        /** The rows whose names have capitals or accents, by their folded paths. */
+        NAMESAKES('n'),
+        /** The paths from which a folder has moved, while an exclusion has stayed with the name. */
+        LEFT_BEHIND('l'),
+        /** The versions that the heads have followed. These keys have no path. */
+        VERSIONS('k');
+
+        private static final List<Index> ALL = List.of(values());
 
         private final String prefix;
 
         Index(char letter) {
             this.prefix = String.valueOf(letter);
+        }
+
+        private String prefixOf(ContentId content) {
+            return prefix
+                    + HEX.toHexDigits(ByteBuffer.wrap(content.root().toBytes()).getLong());
+        }
+
+        private String prefixOf(FileIdentity identity) {
+            return prefix + HEX.toHexDigits(Expectation.stampOf(identity));
         }
     }
 
@@ -88,20 +112,20 @@ public final class PathTable implements TreeState {
         state = change.apply(state);
         if (state.selection().equals(former)) return;
         filter = state.selection().filter();
-        pathsAfter(LEFT_BEHIND).forEach(path -> storage.removeKey(LEFT_BEHIND + path));
+        pathsAfter(Index.LEFT_BEHIND.prefix).forEach(path -> storage.removeKey(Index.LEFT_BEHIND.prefix + path));
     }
 
     /** Makes the selection follow a move. An exclusion that one folder has left behind does not catch the next one that moves there. */
     public void selectAfterMove(String from, String to, boolean isFolder) {
         PathSelection next = state.selection();
         if (!next.hasPatterns()) return;
-        if (isFolder && (LEFT_BEHIND + to).equals(storage.ceilingKey(LEFT_BEHIND + to))) {
-            storage.removeKey(LEFT_BEHIND + to);
+        if (isFolder && (Index.LEFT_BEHIND.prefix + to).equals(storage.ceilingKey(Index.LEFT_BEHIND.prefix + to))) {
+            storage.removeKey(Index.LEFT_BEHIND.prefix + to);
             next = next.makingWay(from, to);
         }
         next = next.following(from, to);
         if (isFolder && ConflictNames.isSpare(TreePaths.name(from))) next = next.forgetting(from);
-        else if (isFolder && next.hasExclusionAt(from)) storage.addKey(LEFT_BEHIND + from);
+        else if (isFolder && next.hasExclusionAt(from)) storage.addKey(Index.LEFT_BEHIND.prefix + from);
         state = state.selecting(next, state.isNarrowing());
         filter = next.filter();
     }
@@ -176,17 +200,19 @@ public final class PathTable implements TreeState {
     private void replace(PathRow former, PathRow row) {
         uncommittedRows++;
         hasNewBases |= !former.base().revision().has(row.base().entry());
-        List<String> formerKeys = keysOf(former);
-        List<String> keys = keysOf(row);
-        formerKeys.stream().filter(key -> !keys.contains(key)).forEach(storage::removeKey);
-        keys.stream().filter(key -> !formerKeys.contains(key)).forEach(storage::addKey);
-        if (row.equals(PathRow.empty(row.path()))) storage.remove(row.path());
+        for (Index index : Index.ALL) {
+            String formerPrefix = prefixIn(index, former);
+            String prefix = prefixIn(index, row);
+            if (Objects.equals(formerPrefix, prefix)) continue;
+            if (formerPrefix != null) storage.removeKey(formerPrefix + row.path());
+            if (prefix != null) storage.addKey(prefix + row.path());
+        }
+        if (isEmpty(row)) storage.remove(row.path());
         else storage.put(row);
         if (ScanOptions.isIgnoreFile(TreePaths.name(row.path()))) wakeAround(former, row);
+        if (!row.disk().isOpenFolder() || former.disk().isOpenFolder()) return;
         String gitignore = row.path() + "/" + ScanOptions.GITIGNORE;
-        if (row.disk().isOpenFolder()
-                && !former.disk().isOpenFolder()
-                && get(gitignore).waiting() != null) makeDue(gitignore);
+        if (get(gitignore).waiting() != null) makeDue(gitignore);
     }
 
     /** The paths in the folder of an ignore file may wait for its next state, and its lines may name those that wait for anything else. */
@@ -202,42 +228,43 @@ public final class PathTable implements TreeState {
         }
     }
 
-    private static List<String> keysOf(PathRow row) {
-        List<String> prefixes = new ArrayList<>();
+    private static boolean isEmpty(PathRow row) {
+        return !row.isTracked() && !row.disk().exists() && row.equals(PathRow.empty(row.path()));
+    }
+
+    /** What comes before the path in a row's key. Null if the row has no key there, or if its state does not decide that. */
+    private static @Nullable String prefixIn(Index index, PathRow row) {
         Local disk = row.disk();
-        PathEntry.File wanted = row.wanted();
-        if (disk.entry() instanceof PathEntry.File file) prefixes.add(prefixOf('o', file.content()));
-        if (wanted != null) prefixes.add(prefixOf('w', wanted.content()));
-        if (isArrival(row)) prefixes.add(prefixOf('a', disk.identity()));
-        if (row.isVacated()) prefixes.add(prefixOf('v', row.base().identity()));
-        if (row.isDisplaced()) prefixes.add(Index.DISPLACED.prefix);
-        if (row.waiting() != null) prefixes.add(prefixOf(row.waiting().reason()));
-        if (row.hold() == PathRow.Hold.HELD) prefixes.add(Index.HELD.prefix);
-        if (disk.exists() && ConflictNames.isOfEitherKind(TreePaths.name(row.path())))
-            prefixes.add(Index.CONFLICTS.prefix);
-        if (row.isTracked()
-                && disk.isBlockedBy(Obstacle.Reason.UNREAD)
-                && disk.identity().sizeBytes() <= MAX_AWAITED_BYTES) prefixes.add(Index.UNREAD.prefix);
-        if (!row.equals(PathRow.empty(row.path()))
-                && !TreePaths.folded(row.path()).equals(row.path())) prefixes.add(prefixOfNamesakes(row.path()));
-        prefixes.replaceAll(prefix -> prefix + row.path());
-        return prefixes;
+        return switch (index) {
+            case DUE, LEFT_BEHIND, VERSIONS -> null;
+            case HELD -> row.hold() == PathRow.Hold.HELD ? index.prefix : null;
+            case DISPLACED -> row.isDisplaced() ? index.prefix : null;
+            case CONFLICTS ->
+                disk.exists() && ConflictNames.isOfEitherKind(TreePaths.name(row.path())) ? index.prefix : null;
+            case UNREAD -> isAwaited(row) ? index.prefix : null;
+            case HOLDING -> disk.entry() instanceof PathEntry.File file ? index.prefixOf(file.content()) : null;
+            case WANTING -> row.wanted() instanceof PathEntry.File file ? index.prefixOf(file.content()) : null;
+            case ARRIVALS -> isArrival(row) ? index.prefixOf(disk.identity()) : null;
+            case VACATED -> row.isVacated() ? index.prefixOf(row.base().identity()) : null;
+            case WAITING ->
+                row.waiting() == null ? null : prefixOf(row.waiting().reason());
+            case NAMESAKES ->
+                isEmpty(row) || TreePaths.folded(row.path()).equals(row.path()) ? null : prefixOfNamesakes(row.path());
+        };
     }
 
-    private static String prefixOf(char index, ContentId content) {
-        return index + HEX.toHexDigits(ByteBuffer.wrap(content.root().toBytes()).getLong());
-    }
-
-    private static String prefixOf(char index, FileIdentity identity) {
-        return index + HEX.toHexDigits(Expectation.stampOf(identity));
+    private static boolean isAwaited(PathRow row) {
+        return row.isTracked()
+                && row.disk().isBlockedBy(Obstacle.Reason.UNREAD)
+                && row.disk().identity().sizeBytes() <= MAX_AWAITED_BYTES;
     }
 
     private static String prefixOfNamesakes(String path) {
-        return "n" + HEX.toHexDigits(TreePaths.folded(path).hashCode());
+        return Index.NAMESAKES.prefix + HEX.toHexDigits(TreePaths.folded(path).hashCode());
     }
 
     private static String prefixOf(Obstacle.Reason reason) {
-        return "r" + reason.name() + ":";
+        return Index.WAITING.prefix + reason.name() + ":";
     }
 
     /** Whether a path may be the target of a move that this machine's user has made. */
@@ -246,6 +273,7 @@ public final class PathTable implements TreeState {
         return row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.Reason.UNREAD);
     }
 
+    /** Only for an index without groups. */
     public Stream<PathRow> list(Index index) {
         return rowsAfter(index.prefix);
     }
@@ -264,19 +292,19 @@ public final class PathTable implements TreeState {
 
     /** How many synced paths are gone from the disk, without the tag having followed. */
     public long countVacated() {
-        return storage.countKeys("v", "v" + LAST);
+        return count(Index.VACATED);
     }
 
     /** The rows whose disk has a content. */
     public Stream<PathRow> holding(ContentId content) {
-        return rowsAfter(prefixOf('o', content))
+        return rowsAfter(Index.HOLDING.prefixOf(content))
                 .filter(row -> row.disk().entry() instanceof PathEntry.File file
                         && file.content().equals(content));
     }
 
     /** The rows whose disk is to get a content. */
     public Stream<PathRow> wanting(ContentId content) {
-        return rowsAfter(prefixOf('w', content)).filter(row -> {
+        return rowsAfter(Index.WANTING.prefixOf(content)).filter(row -> {
             PathEntry.File file = row.wanted();
             return file != null && file.content().equals(content);
         });
@@ -294,7 +322,7 @@ public final class PathTable implements TreeState {
 
     /** Whether the disk has had every file of the head that this machine takes. */
     public boolean hasSelected() {
-        return state.head() != null && storage.countKeys("w", "w" + LAST) == 0;
+        return state.head() != null && count(Index.WANTING) == 0;
     }
 
     /** Whether the disk has had every file of the head. */
@@ -304,13 +332,15 @@ public final class PathTable implements TreeState {
 
     /** How many files on the disk have been hashed. */
     public long countFiles() {
-        return storage.countKeys("o", "o" + LAST);
+        return count(Index.HOLDING);
     }
 
     /** Whether the disk has an unguarded file that the patterns select. It walks all rows only if no such file has been hashed. */
     public boolean hasFileInPart() {
         Predicate<PathRow> isInPart = row -> !row.isGuarded() && filter.selects(row.path(), false);
-        return pathsAfter("o").map(key -> get(key.substring(2 * Long.BYTES))).anyMatch(isInPart)
+        return pathsAfter(Index.HOLDING.prefix)
+                        .map(key -> get(key.substring(2 * Long.BYTES)))
+                        .anyMatch(isInPart)
                 || below("").filter(PathTable::isBlockedFile).anyMatch(isInPart);
     }
 
@@ -324,13 +354,13 @@ public final class PathTable implements TreeState {
     /** The new paths at which the file of a vacated base lies now. */
     public Stream<PathRow> arrivalsOf(PathRow source) {
         if (!source.isVacated()) return Stream.empty();
-        return rowsAfter(prefixOf('a', source.base().identity()));
+        return rowsAfter(Index.ARRIVALS.prefixOf(source.base().identity()));
     }
 
     /** The vacated paths from which a new path may have been moved. */
     public Stream<PathRow> sourcesOf(PathRow arrival) {
         if (!isArrival(arrival)) return Stream.empty();
-        return rowsAfter(prefixOf('v', arrival.disk().identity()));
+        return rowsAfter(Index.VACATED.prefixOf(arrival.disk().identity()));
     }
 
     private Stream<PathRow> rowsAfter(String prefix) {
@@ -339,10 +369,9 @@ public final class PathTable implements TreeState {
 
     /** Each step looks the next key up, so the table may change meanwhile. */
     private Stream<String> pathsAfter(String prefix) {
-        return Stream.iterate(
-                        storage.ceilingKey(prefix),
-                        key -> key != null && key.startsWith(prefix),
-                        key -> storage.ceilingKey(key + "/"))
+        String first = storage.ceilingKey(prefix);
+        if (first == null || !first.startsWith(prefix)) return Stream.empty();
+        return Stream.iterate(first, key -> key != null && key.startsWith(prefix), key -> storage.ceilingKey(key + "/"))
                 .map(key -> Objects.requireNonNull(key).substring(prefix.length()));
     }
 
@@ -405,8 +434,10 @@ public final class PathTable implements TreeState {
     /** Notes a version of the chain that the heads follow. */
     public void remember(ChainPosition.Parent version) {
         storage.addKey(keyOf(Annex.Mark.of(version)));
-        if (storage.countKeys("k", "k" + LAST) > MAX_KNOWN_VERSIONS)
-            pathsAfter("k").limit(1).forEach(oldest -> storage.removeKey("k" + oldest));
+        if (count(Index.VERSIONS) > MAX_KNOWN_VERSIONS)
+            pathsAfter(Index.VERSIONS.prefix)
+                    .limit(1)
+                    .forEach(oldest -> storage.removeKey(Index.VERSIONS.prefix + oldest));
     }
 
     public boolean knows(Annex.Mark version) {
@@ -415,12 +446,12 @@ public final class PathTable implements TreeState {
 
     public void forgetVersionsAfter(long number) {
         String first = HEX.toHexDigits(number + 1);
-        pathsAfter("k")
+        pathsAfter(Index.VERSIONS.prefix)
                 .filter(version -> version.compareTo(first) >= 0)
-                .forEach(version -> storage.removeKey("k" + version));
+                .forEach(version -> storage.removeKey(Index.VERSIONS.prefix + version));
     }
 
     private static String keyOf(Annex.Mark version) {
-        return "k" + HEX.toHexDigits(version.number()) + HEX.toHexDigits(version.idPrefix());
+        return Index.VERSIONS.prefix + HEX.toHexDigits(version.number()) + HEX.toHexDigits(version.idPrefix());
     }
 }
