@@ -29,7 +29,7 @@ public record FolderActions(PathTable table, Replica replica, Folder folder) {
     /** No event says that a program has closed a file. */
     public void probeFiles() {
         table.waitingFor(Obstacle.Reason.UNFINISHED).forEach(folder::read);
-        replica.retry(Obstacle.Reason.OPEN);
+        Stream.of(Obstacle.Reason.OPEN, Obstacle.Reason.FILLING).forEach(replica::retry);
     }
 
     /** No event says that a disk has room again, or that an ignore file was closed. */
@@ -67,6 +67,11 @@ public record FolderActions(PathTable table, Replica replica, Folder folder) {
                 state.sending(),
                 state.hasUnsent(),
                 state.isNarrowing(),
-                count(Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE) > 0);
+                count(
+                                Obstacle.Reason.UNFINISHED,
+                                Obstacle.Reason.OPEN,
+                                Obstacle.Reason.FILLING,
+                                Obstacle.Reason.NO_SOURCE)
+                        > 0);
     }
 }

@@ -138,7 +138,8 @@ record SyncReport(
         boolean mayWrite = task.mayPublish() && basis.sync.role() == SyncRole.READER;
         WaitingPaths waiting = new WaitingPaths(basis.sync, table, mayWrite);
         long wanted = table.count(Obstacle.Reason.FETCHING);
-        boolean isPublishing = isPlanning || table.count(Obstacle.Reason.UNREAD) > 0;
+        boolean isPublishing =
+                isPlanning || table.count(Obstacle.Reason.UNREAD) + table.count(Obstacle.Reason.FILLING) > 0;
         WatchStatus.State state = isPublishing || wanted > 0 ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT;
         if (waiting.problem() != null) state = waiting.needsUser() ? WatchStatus.State.HELD : WatchStatus.State.WAITING;
         boolean isBehind = !table.hasSelected()

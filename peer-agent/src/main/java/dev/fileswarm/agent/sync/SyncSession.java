@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncChange;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -39,6 +40,7 @@ import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.agent.sync.table.TableState;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.protocol.chain.ChainPosition;
+import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -154,7 +156,8 @@ final class SyncSession implements AutoCloseable {
                             tag,
                             exchange.sources(),
                             limits,
-                            InstantSource.system()),
+                            InstantSource.system(),
+                            path -> changes.isFilling(path, System.nanoTime())),
                     role(/* isHeldUp= */ false));
             this.local = new FolderActions(table, replica, disk);
             this.requests = new SyncRequests(this, table, replica, tag, review);
@@ -399,7 +402,11 @@ final class SyncSession implements AutoCloseable {
             if (signed != null) setVersion(signed);
             List<String> authors = next.isRollback() ? List.of() : List.of(next.author());
             Instant time = signed == null ? Instant.now() : signed.time();
-            host.saved().note(record -> record.noting(SyncChange.of(next.id().number(), authors, time, next.edits())));
+            // The files of entries that a line has removed are not deleted.
+            List<Edit> edits = next.edits().stream()
+                    .filter(edit -> next.mark() != SyncMark.IGNORED || edit.next() != null)
+                    .toList();
+            host.saved().note(record -> record.noting(SyncChange.of(next.id().number(), authors, time, edits)));
         }
 
         @Override

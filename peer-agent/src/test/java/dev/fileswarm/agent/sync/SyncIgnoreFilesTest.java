@@ -93,6 +93,7 @@ class SyncIgnoreFilesTest extends SyncFixture {
         awaitFile("ben", "sub/.gitignore", "b.txt\n");
         flush("anna", "ben");
         assertThat(filesOf("ben")).containsEntry("sub/b.txt", "bee");
+        assertThat(statusOf("ben").recent()).isNotEmpty().allMatch(change -> change.removed() == 0);
 
         save("anna", "sub/.gitignore", "\n");
         for (String machine : List.of("anna", "ben"))

@@ -47,6 +47,10 @@ public final class RecentChanges {
     @GuardedBy("this")
     private final SequencedMap<String, Series> series = new LinkedHashMap<>();
 
+    /** The same for the first events of the paths at and below each folder. */
+    @GuardedBy("this")
+    private final SequencedMap<String, Series> fillings = new LinkedHashMap<>();
+
     /** The times until which the vanished paths wait, in the order of their events. */
     @GuardedBy("this")
     private final SequencedMap<String, Long> vanished = new LinkedHashMap<>();
@@ -100,6 +104,35 @@ public final class RecentChanges {
         series.putLast(path, new Series(continues ? Objects.requireNonNull(former).firstNanos : now, now));
         while (series.size() > MAX_PATHS || now - series.firstEntry().getValue().lastNanos > timing.settleNanos())
             series.pollFirstEntry();
+        if (!continues) noteArrival(path, now);
+    }
+
+    @GuardedBy("this")
+    private void noteArrival(String path, long now) {
+        while (!fillings.isEmpty()
+                && (fillings.size() > MAX_PATHS
+                        || hasEnded(fillings.firstEntry().getValue(), now))) fillings.pollFirstEntry();
+        for (String above = path; !above.isEmpty(); above = TreePaths.parent(above)) {
+            Series former = fillings.get(above);
+            fillings.putLast(above, new Series(former == null ? now : former.firstNanos, now));
+        }
+    }
+
+    private boolean hasEnded(Series filling, long now) {
+        return now - filling.lastNanos >= timing.quiet().toNanos();
+    }
+
+    /**
+     * Whether paths keep arriving in a folder, or beside it in a folder other than the root. A program that adds files for more than a
+     * minute, such as a job, no longer counts.
+     */
+    public synchronized boolean isFilling(String folder, long now) {
+        for (String path : List.of(folder, TreePaths.parent(folder))) {
+            Series filling = fillings.get(path);
+            if (filling != null && !hasEnded(filling, now) && now - filling.firstNanos < timing.minuteNanos())
+                return true;
+        }
+        return false;
     }
 
     /** Notes that a synced path is gone. More events are likely to belong to this one.  */

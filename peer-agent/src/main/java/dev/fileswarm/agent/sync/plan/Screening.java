@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +29,7 @@ final class Screening {
     private final Folder folder;
     private final Scanner scanner;
     private final Replica.Role role;
+    private final Predicate<String> isFilling;
 
     /** The rows of the ignore files that apply in each folder. */
     private final Map<String, List<PathRow>> ignoreFiles = new HashMap<>();
@@ -37,6 +39,7 @@ final class Screening {
         this.folder = member.folder();
         this.scanner = new Scanner(table, folder);
         this.role = role;
+        this.isFilling = member.isFilling();
     }
 
     /**
@@ -48,12 +51,14 @@ final class Screening {
         folder.forgetRules();
         List<String> passed = new ArrayList<>();
         List<String> listed = new ArrayList<>();
+        // New files may be the other end of a deletion, and would count as deleted if they came later.
+        boolean mayDelay = role == Replica.Role.WRITER && rows.stream().noneMatch(PathRow::isVacated);
         for (PathRow due : rows) {
             PathRow row = table.get(due.path());
             try {
                 if (isListed(row)) listed.add(row.path());
                 else if (awaitsIgnoreFile(table.get(row.path()))) park(row, Obstacle.Reason.DEPENDS);
-                else passed.add(row.path());
+                else if (!mayDelay || !parkIfFilling(table.get(row.path()))) passed.add(row.path());
             } catch (IOException e) {
                 scanner.look(row.path(), /* isDeep= */ false);
                 table.park(row.path(), Scanner.obstacleOf(e));
@@ -91,6 +96,19 @@ final class Screening {
                 .filter(file -> isIncoming(file) && file.head().entry() instanceof PathEntry.File)
                 .anyMatch(file ->
                         mayHaveLeft || file.waiting() == null || file.waiting().reason() == Obstacle.Reason.FETCHING);
+    }
+
+    /** An archive or a copy may bring a project's ignore file last, so a new folder is published once it is complete. */
+    private boolean parkIfFilling(PathRow row) {
+        if (row.isTracked() || Planner.decide(row) != Planner.Step.SEND) return false;
+        PathRow top = table.above(row.path()).stream()
+                .filter(above -> !above.isTracked())
+                .findFirst()
+                .orElse(row);
+        if (!top.disk().isOpenFolder() || !isFilling.test(top.path())) return false;
+        if (!top.equals(row)) park(row, Obstacle.Reason.DEPENDS);
+        park(top, Obstacle.Reason.FILLING);
+        return true;
     }
 
     private void lookAtIgnoreFiles(List<String> listed) {

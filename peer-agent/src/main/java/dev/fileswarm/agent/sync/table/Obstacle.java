@@ -40,6 +40,8 @@ public record Obstacle(Reason reason, String detail) {
         /** It was ignored, until a colleague's change or a move made it visible. */
         WAS_IGNORED,
 
+        /** It is a new folder in which paths are still arriving, so its ignore file may be yet to come. */
+        FILLING,
         /** The tag does not take changes at the moment. */
         UNPUBLISHED,
         /** It is a reader's edit. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -49,5 +50,23 @@ class RecentChangesTest {
     void a_change_that_shares_the_event_of_a_placed_file_is_looked_at(@Nullable FileStatus found) {
         assertThat(changes.isOwn("a", found)).isFalse();
         assertThat(changes.isOwn("a", LINKED)).isFalse();
+    }
+
+    @Test
+    void a_folder_is_filling_while_paths_arrive_in_it_or_beside_it_for_a_minute_at_most() {
+        long step = TimeUnit.MILLISECONDS.toNanos(400);
+        changes.add("app/modules/x", 0);
+        changes.add("app/src/y", step);
+        changes.add("app/src/y", 2 * step);
+        assertThat(changes.isFilling("app/modules", 2 * step)).isTrue();
+        assertThat(changes.isFilling("other", 2 * step)).isFalse();
+        assertThat(changes.isFilling("app", 3 * step))
+                .as("while one file goes on changing")
+                .isFalse();
+
+        for (int frame = 10; frame <= 160; frame++) {
+            changes.add("job/" + frame, frame * step);
+            assertThat(changes.isFilling("job", frame * step)).isEqualTo(frame < 160);
+        }
     }
 }

@@ -7,8 +7,10 @@ import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.protocol.chain.PathEntry;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,5 +192,23 @@ class ListedPathsTest extends TeamFixture {
 
         assertThat(tag()).contains("docs/tmp=#4");
         assertThat(anna.table.get("docs").waiting().detail()).isEqualTo("cannot use the ignore file");
+    }
+
+    @Test
+    void a_new_folder_waits_while_it_is_filled_since_its_ignore_file_may_come_last() {
+        Set<String> filling = new HashSet<>(Set.of("app"));
+        anna.replica = new Replica(
+                new Member("anna", anna.table, anna, anna, anna, team.limits, () -> team.now, filling::contains),
+                Replica.Role.WRITER);
+        List.of("app/tmp/x", "app/main", "news").forEach(path -> team.write(anna, path));
+        team.settle();
+        assertThat(tag()).contains("news").doesNotContain("app");
+
+        team.write(anna, LINE);
+        filling.clear();
+        anna.replica.retry(Obstacle.Reason.FILLING);
+        team.settle();
+
+        assertThat(folderOf(ben)).contains("app/main").doesNotContain("app/tmp");
     }
 }
