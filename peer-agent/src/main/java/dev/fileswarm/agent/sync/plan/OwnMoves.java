@@ -4,9 +4,12 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.sync.plan.Moves.Move;
 import dev.fileswarm.agent.sync.table.Base;
+import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.PathEntry;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record OwnMoves(PathTable table, Folder folder) {
+    /** If none of this many files has come along with a folder, its move is left to the look at all of them. */
+    private static final int MAX_WITNESSES = 10;
+
     /** The unpublished move of which a row is the source or the target. */
     Optional<Move> at(PathRow row) {
         return from(row).or(() -> to(row));
@@ -71,6 +77,41 @@ record OwnMoves(PathTable table, Folder folder) {
     /** Where the disk has this name, in the folder that the bases know as its parent. */
     String placeInFolder(String path) {
         return TreePaths.child(locate(TreePaths.parent(path)), TreePaths.name(path));
+    }
+
+    /** Recognises the rename of a folder among the paths of some events, without a look at all its files. It changes no row. */
+    Optional<Move> findRenamedFolder(Collection<String> paths) {
+        if (table.count(PathTable.Index.DISPLACED) + table.count(Obstacle.Reason.DISK_CHANGED) > 0)
+            return Optional.empty();
+        return paths.stream()
+                .map(table::get)
+                .filter(row -> row.head().isFolder()
+                        && row.isSettled()
+                        && !folder.examine(row).exists())
+                .findFirst()
+                .filter(source ->
+                        hasKnownFoldersAbove(source.path()) && !new Mounts(table, folder).hasPointBelow(source.path()))
+                .flatMap(source -> paths.stream()
+                        .filter(path -> table.get(path).equals(PathRow.empty(path)) && table.isReachable(path))
+                        .map(path -> new Move(source.path(), path))
+                        .filter(move -> isAtTarget(source, move) && hasKnownFoldersAbove(move.to()))
+                        .findFirst())
+                .filter(move -> table.below(move.from())
+                        .filter(inner -> inner.base().entry() instanceof PathEntry.File)
+                        .limit(MAX_WITNESSES)
+                        .anyMatch(inner -> isAtTarget(inner, move)));
+    }
+
+    private boolean isAtTarget(PathRow row, Move move) {
+        PathRow target = PathRow.empty(move.apply(row.path()));
+        Local found = folder.examine(target);
+        return (found.isOpenFolder() || found.isBlockedBy(Obstacle.Reason.UNREAD))
+                && Moves.isSameFile(row, target.with(found));
+    }
+
+    private boolean hasKnownFoldersAbove(String path) {
+        return table.above(path).stream()
+                .allMatch(above -> above.isSettled() && folder.examine(above).equals(above.disk()));
     }
 
     /** Looks for the new names of those rows that seem deleted, since their events may be late. Returns whether there were such rows. */

@@ -14,9 +14,12 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member's copy of a synced folder. Its caller tells it what may have changed, and runs {@linkplain #step steps} while it {@linkplain
@@ -60,6 +63,11 @@ public final class Replica {
     private boolean hasOnlyRead;
     private boolean isBehind = true;
 
+    /** The rename of a folder, which the next step publishes before it looks at {@link #deferred}. */
+    private Moves.@Nullable Move renamed;
+
+    private final Set<String> deferred = new LinkedHashSet<>();
+
     public Replica(Member member, Role role) {
         this.member = member;
         this.table = member.table();
@@ -73,6 +81,15 @@ public final class Replica {
     /** Examines paths that may have changed. Both ends of a move have to come before the next step. */
     public void look(Collection<String> paths) {
         if (!isScanned || paths.isEmpty()) return;
+        if (renamed == null && hasBegun && role == Role.WRITER)
+            renamed = new OwnMoves(table, member.folder())
+                    .findRenamedFolder(paths)
+                    .orElse(null);
+        if (renamed == null) lookNow(paths);
+        else deferred.addAll(paths);
+    }
+
+    private void lookNow(Collection<String> paths) {
         scanner.look(paths);
         restores.inspect(paths.stream().map(table::get));
         unreadAtStart().forEach(member.folder()::read);
@@ -80,7 +97,7 @@ public final class Replica {
 
     /** Examines the mount points, as each step does. Call it from time to time, since no event says that a disk has come or gone. */
     public void lookAtDisks() {
-        if (isScanned) look(mounts.findPoints());
+        if (isScanned) lookNow(mounts.findPoints());
     }
 
     /**
@@ -219,7 +236,7 @@ public final class Replica {
 
     /** Whether a step would do something. Paths may still wait for a file to be hashed or fetched. */
     public boolean hasWork() {
-        if (!isScanned) return true;
+        if (!isScanned || renamed != null) return true;
         return hasBegun
                 ? isBehind || table.count(PathTable.Index.DUE) > 0
                 : unreadAtStart().noneMatch(_ -> true);
@@ -233,6 +250,7 @@ public final class Replica {
     public void step() throws AgentException, IOException, InterruptedException {
         lookAtDisks();
         if (restores.check()) isScanned = false;
+        if (renamed != null) publishRenamed(renamed);
         if (!isScanned) {
             // The scan may have met only one end of a move. The caller has the other among its events.
             scanAll();
@@ -250,6 +268,19 @@ public final class Replica {
         hasOnlyRead = round.hasOnlyRead();
         table.commit(/* isDurable= */ false);
         restores.tellMissing();
+    }
+
+    /** The colleagues need not wait until this machine has examined a renamed folder's files. */
+    private void publishRenamed(Moves.Move move) throws AgentException, IOException, InterruptedException {
+        try {
+            if (isBehind || !isScanned || role != Role.WRITER) return;
+            isBehind = true; // a change whose answer is lost may be published
+            isBehind = !new Round(member, restores, role, /* mayOnlyRead= */ false).publish(move);
+        } finally {
+            renamed = null;
+            if (isScanned) lookNow(deferred);
+            deferred.clear();
+        }
     }
 
     private boolean isKnownIntact() {

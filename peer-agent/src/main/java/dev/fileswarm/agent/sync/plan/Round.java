@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync.plan;
 
 import dev.fileswarm.agent.content.tree.ConflictNames;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sync.table.Base;
@@ -94,6 +95,12 @@ final class Round {
         }
     }
 
+    /** Publishes one move, and plans nothing. It returns what {@link #run} does. */
+    boolean publish(Moves.Move move) throws AgentException, IOException, InterruptedException {
+        if (draft.move(move)) moves.guardTargets(move);
+        return publish(draft, SyncMark.AUTOMATIC);
+    }
+
     private List<PathRow> dueRows() {
         return table.list(PathTable.Index.DUE)
                 .limit(MAX_ROWS)
@@ -160,6 +167,7 @@ final class Round {
                 case WAIT -> awaitObstacle(row);
                 case SEND -> {
                     if (isGivenUp(row)) giveUp(row);
+                    else if (role == Replica.Role.WRITER && joinsTwin(row)) continue;
                     else if (hasSurvivors(row)) taken.add(row.path());
                     else sent.add(row);
                 }
@@ -188,9 +196,28 @@ final class Round {
             table.park(row.path(), row.disk().obstacle());
     }
 
-    /** Whether the user has deleted a file outside the selection. That removes only this machine's copy. */
+    /** Whether the user has deleted a file outside the selection. That removes only this machine's copy, unless it ends a conflict. */
     private boolean isGivenUp(PathRow row) {
-        return !row.disk().exists() && !row.head().isFolder() && !table.selects(row);
+        return !row.disk().exists()
+                && !row.head().isFolder()
+                && !table.selects(row)
+                && !ConflictNames.isShared(TreePaths.name(row.path()));
+    }
+
+    /** Replaces a new conflict copy by a colleague's copy of the same edit, and returns whether there is one. */
+    private boolean joinsTwin(PathRow row) throws IOException, InterruptedException {
+        if (row.isTracked() || row.isGuarded() || !(row.disk().entry() instanceof PathEntry.File file)) return false;
+        PathRow twin = ConflictNames.sharedPrefixOf(row.path()).stream()
+                .flatMap(table::startingWith)
+                .filter(other -> other.head().has(file) && ConflictNames.areOfOneFile(row.path(), other.path()))
+                .findFirst()
+                .orElse(null);
+        if (twin == null) return false;
+        if (!twin.disk().has(file))
+            return !twin.base().exists()
+                    && moves.rename(new Moves.Move(row.path(), twin.path())) instanceof Folder.Outcome.Done;
+        place(row);
+        return true;
     }
 
     /** The others would wait for ever for an entry that only this machine has had. */

@@ -393,6 +393,14 @@ public final class PathTable implements TreeState {
                 row -> storage.ceilingRow(row.path() + suffix));
     }
 
+    /** The rows in one folder whose paths begin with a text. */
+    public Stream<PathRow> startingWith(String text) {
+        return Stream.iterate(
+                storage.ceilingRow(text),
+                row -> row != null && row.path().startsWith(text),
+                row -> storage.ceilingRow(row.path() + "\0"));
+    }
+
     /** A path's row, and those below it. */
     public List<PathRow> subtree(String path) {
         return Stream.concat(Stream.of(get(path)), below(path)).toList();
