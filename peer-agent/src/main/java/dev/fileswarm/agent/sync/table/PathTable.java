@@ -235,6 +235,7 @@ public final class PathTable implements TreeState {
     /** What comes before the path in a row's key. Null if the row has no key there, or if its state does not decide that. */
     private static @Nullable String prefixIn(Index index, PathRow row) {
         Local disk = row.disk();
+        PathEntry.File wanted = index == Index.WANTING ? row.wanted() : null;
         return switch (index) {
             case DUE, LEFT_BEHIND, VERSIONS -> null;
             case HELD -> row.hold() == PathRow.Hold.HELD ? index.prefix : null;
@@ -243,7 +244,7 @@ public final class PathTable implements TreeState {
                 disk.exists() && ConflictNames.isOfEitherKind(TreePaths.name(row.path())) ? index.prefix : null;
             case UNREAD -> isAwaited(row) ? index.prefix : null;
             case HOLDING -> disk.entry() instanceof PathEntry.File file ? index.prefixOf(file.content()) : null;
-            case WANTING -> row.wanted() instanceof PathEntry.File file ? index.prefixOf(file.content()) : null;
+            case WANTING -> wanted == null ? null : index.prefixOf(wanted.content());
             case ARRIVALS -> isArrival(row) ? index.prefixOf(disk.identity()) : null;
             case VACATED -> row.isVacated() ? index.prefixOf(row.base().identity()) : null;
             case WAITING ->
