@@ -3,6 +3,7 @@ package dev.fileswarm.agent.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.BootId;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -173,6 +175,30 @@ final class ReleasedFiles {
             values.put(
                     "state",
                     state.replace(Long.toString(former), Long.toString(now)).getBytes(StandardCharsets.UTF_8));
+            translateRows(store);
+        }
+    }
+
+    /** A folder whose files are all new to the disk is a restored one too. A settled row begins with 0, and ends with a ctime and an inode. */
+    private void translateRows(MVStore store) throws IOException {
+        StringDataType inIndexOrder = new StringDataType() {
+            @Override
+            public int binarySearch(String key, Object storage, int size, int guess) {
+                return Arrays.binarySearch((String[]) storage, 0, size, key, TreePaths::compare);
+            }
+        };
+        MVMap<String, byte[]> rows = store.openMap(
+                "rows",
+                new MVMap.Builder<String, byte[]>().keyType(inIndexOrder).valueType(ByteArrayDataType.INSTANCE));
+        for (Map.Entry<String, byte[]> entry : List.copyOf(rows.entrySet())) {
+            ByteBuffer row = ByteBuffer.wrap(entry.getValue().clone());
+            int inodeAt = row.capacity() - Long.BYTES;
+            int ctimeAt = inodeAt - Long.BYTES;
+            Restored now = row.get(0) == 0 ? restored.get(row.getLong(inodeAt)) : null;
+            if (now == null || row.getLong(ctimeAt) != now.recordedCtimeNanos()) continue;
+            row.putLong(ctimeAt, nanos(now.file(), "unix:ctime"))
+                    .putLong(inodeAt, (long) Files.getAttribute(now.file(), "unix:ino"));
+            rows.put(entry.getKey(), row.array());
         }
     }
 

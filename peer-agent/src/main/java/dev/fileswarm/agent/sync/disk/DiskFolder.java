@@ -91,7 +91,7 @@ public final class DiskFolder implements Folder {
         this.root = parts.root;
         this.table = parts.table;
         this.marker = new MarkerFolder(root);
-        this.disks = new FolderDisks(root);
+        this.disks = parts.reads.disks();
         this.rules = new IgnoreRules(root, FolderScans.like(PushOptions.DEFAULT).withoutEditorFiles());
     }
 
@@ -194,9 +194,23 @@ public final class DiskFolder implements Folder {
                         || known.isBlockedBy(Obstacle.Reason.UNREADABLE);
                 boolean isKnown = known.isBlockedBy(Obstacle.Reason.UNFINISHED)
                         || (isJudged && known.identity().equals(status.identity()));
-                yield isKnown ? known : Local.unread(status.identity());
+                if (isKnown) yield known;
+                yield known.entry() instanceof PathEntry.File file && isOnlyRenumbered(row, status)
+                        ? Local.of(file, status.identity())
+                        : Local.unread(status.identity());
             }
         };
+    }
+
+    /** Some disks number their files anew when they are mounted again, and keep no ctime. */
+    private boolean isOnlyRenumbered(PathRow row, FileStatus status) {
+        FileIdentity former = row.disk().identity();
+        FileIdentity found = status.identity();
+        return found.sizeBytes() == former.sizeBytes()
+                && found.modifiedNanos() == former.modifiedNanos()
+                && (found.changedNanos() == former.changedNanos() || found.changedNanos() == found.modifiedNanos())
+                && !disks.keptAt(row.path(), status).fileNumbers()
+                && !parts.reads.hasHadEvent(row.path());
     }
 
     private Optional<LeftOutReason> reasonToLeaveOut(String path, FileStatus status) throws IOException {

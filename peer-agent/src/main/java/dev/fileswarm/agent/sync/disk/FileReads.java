@@ -18,7 +18,6 @@ import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.WorkFiles;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
-import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -85,17 +84,27 @@ public final class FileReads implements AutoCloseable {
 
     private final Parts parts;
     private final Listener listener;
+    private final FolderDisks disks;
     private final Lane small = new Lane(MAX_BATCH);
     private final Lane large = new Lane(1);
 
     public FileReads(Parts parts, Listener listener) {
         this.parts = parts;
         this.listener = listener;
+        this.disks = new FolderDisks(parts.root);
         Stream.of(small, large).forEach(lane -> lane.thread.start());
     }
 
     RecentChanges changes() {
         return parts.changes;
+    }
+
+    FolderDisks disks() {
+        return disks;
+    }
+
+    boolean hasHadEvent(String path) {
+        return parts.changes.restLeft(path, System.nanoTime()).isPresent();
     }
 
     public void add(PathRow row) {
@@ -275,7 +284,7 @@ public final class FileReads implements AutoCloseable {
         if (status.kind() != FileStatus.Kind.FILE) return Local.UNSEEN;
         boolean isLog = WorkFiles.isLog(file);
         if (isLog && !row.isTracked() && !WorkFiles.isPendingLog(file)) return Local.UNSEEN; // it is left out by now
-        boolean hasRested = awaitRest(row.path(), identity);
+        boolean hasRested = awaitRest(row, identity);
         Optional<String> sign = hasRested ? incomplete.reasonFor(file) : Optional.of(CHANGING);
         Optional<String> unfinished = sign.filter(_ -> !hasRested || !parts.review.allowsUnfinished(row.path()));
         // No allowance publishes a database without its transactions.
@@ -293,9 +302,10 @@ public final class FileReads implements AutoCloseable {
         ContentId content = hash(job, identity);
         if (content == null || !FileIdentity.of(file, LinkOption.NOFOLLOW_LINKS).equals(identity))
             return blocked(Obstacle.Reason.UNFINISHED.with(CHANGING), identity);
-        boolean isExecutable = Ability.FILE_MODES.isAvailable()
+        boolean isExecutable = disks.keptAt(row.path(), status).modes()
                 ? status.isExecutable()
-                : row.base().entry() instanceof PathEntry.File base && base.isExecutable();
+                : (row.base().exists() ? row.base().entry() : row.head().entry()) instanceof PathEntry.File known
+                        && known.isExecutable();
         PathEntry.File entry =
                 new PathEntry.File(content, isExecutable, PathEntry.File.timeOf(identity.modifiedNanos()));
         Optional<Obstacle> objection = parts.isWriter.getAsBoolean() && isNews(row, entry)
@@ -305,12 +315,16 @@ public final class FileReads implements AutoCloseable {
     }
 
     /** Waits for a moment if that is enough, and returns whether the file has rested. */
-    private boolean awaitRest(String path, FileIdentity identity) throws InterruptedException {
+    private boolean awaitRest(PathRow row, FileIdentity identity) throws InterruptedException {
         // A file server's clock may be ahead.
         long ageNanos = Math.abs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - identity.changedNanos());
         long leftNanos = parts.changes
-                .restLeft(path, System.nanoTime())
+                .restLeft(row.path(), System.nanoTime())
                 .orElse(parts.timing.quiet().toNanos() - ageNanos);
+        // An earlier time may be the first sign of a restore, whose other signs have to come before the file is
+        // published.
+        if (identity.modifiedNanos() < row.base().identity().modifiedNanos())
+            leftNanos = Math.max(leftNanos, parts.timing.quiet().toNanos() - ageNanos);
         if (leftNanos > parts.timing.quiet().toNanos()) return false;
         TimeUnit.NANOSECONDS.sleep(leftNanos);
         return true;

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.disk;
 
+import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
@@ -8,7 +9,6 @@ import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -79,9 +79,9 @@ final class FolderDisks {
         Path top = isFolder ? locate(path).resolve(".") : locate(path); // wakes an automounter
         try {
             long inode = FileIdentity.of(top).inode();
-            FileStore store = Files.getFileStore(top);
-            return SIMPLE_TYPES.contains(store.type())
-                    ? "size " + store.getTotalSpace()
+
+            return SIMPLE_TYPES.contains(typeOf(top))
+                    ? "size " + DiskRoom.totalBytes(top)
                     : "folder " + inode + " " + FileInspector.current().birthTime(top);
         } catch (IOException e) {
             return "unreadable";

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync.disk;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.Modes;
+import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Displacement;
 import dev.fileswarm.agent.content.tree.displaced.Expectation;
@@ -282,8 +283,16 @@ final class Placer {
             return new Folder.Outcome.Done(Local.of(job.next, Local.NO_IDENTITY));
         FileStatus found = FileStatus.find(job.location).orElse(null);
         boolean isPlaced = found != null
-                && (job.source == null || job.identity.withoutChangeTime().matches(found.identity()));
+                && (job.source == null
+                        || (job.identity.withoutChangeTime().matches(found.identity()) && !isRacy(found.identity())));
         return new Folder.Outcome.Done(
                 isPlaced ? Local.of(job.next, Objects.requireNonNull(found).identity()) : Local.UNSEEN);
+    }
+
+    /** A disk that keeps only whole seconds gives a save right after the placement the same identity, so the file has to be hashed. */
+    private static boolean isRacy(FileIdentity placed) {
+        TimestampGuard guard = new TimestampGuard();
+        guard.note(placed);
+        return placed.changedNanos() % 1_000_000_000 == 0 && !guard.isSettledAt(Instant.now());
     }
 }
