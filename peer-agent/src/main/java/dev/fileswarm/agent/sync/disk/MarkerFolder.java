@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sync.disk;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.content.store.DurableFiles;
+import dev.fileswarm.agent.content.tree.displaced.StepProbe;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.sync.plan.Folder;
@@ -63,6 +64,7 @@ record MarkerFolder(Path root) {
             Files.createDirectory(location());
             DurableFiles.syncFolder(root);
         }
+        StepProbe.step(location());
         if (!Files.isWritable(location()))
             FileAccess.current()
                     .setPermissions(location(), FileAccess.current().permissionsOf(location()) | OWNER_BITS);
@@ -71,6 +73,7 @@ record MarkerFolder(Path root) {
         for (long other : former) {
             if (other != generation) DurableFiles.renameUnsynced(fileOf(other), fileOf(generation));
         }
+        StepProbe.step(location());
         keepGitAway();
         DurableFiles.syncFolder(location());
     }

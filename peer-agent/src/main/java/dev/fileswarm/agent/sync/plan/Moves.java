@@ -96,6 +96,10 @@ final class Moves {
     private void repeat(Move move, long version) throws IOException, InterruptedException {
         if (table.get(move.to).base().exists()) return;
         for (int tries = 0; tries < MAX_TRIES; tries++) {
+            if (isRepeated(move)) {
+                moveBases(move, version);
+                return;
+            }
             if (TreePaths.isBelow(own.placeInFolder(move.to), own.locate(move.from))) undoMovesAbove(move.to);
             Move onDisk = new Move(own.locate(move.from), own.placeInFolder(move.to));
             Local source = table.get(onDisk.from).disk();
@@ -108,6 +112,18 @@ final class Moves {
             }
             if (!lookAgain(move, onDisk)) return;
         }
+    }
+
+    /** After a crash just behind the rename of a folder, none of its files need be as its base, since the user may have edited them all. */
+    private boolean isRepeated(Move move) {
+        PathRow source = table.get(move.from);
+        return !source.disk().exists()
+                && source.base().revision().isFolder()
+                && isSameFile(source, table.get(move.to))
+                && own.at(source).isEmpty()
+                && table.below(move.from)
+                        .anyMatch(inner -> inner.base().entry() instanceof PathEntry.File
+                                && table.get(move.apply(inner.path())).disk().exists());
     }
 
     /** The events of the user's last renames may be late. Returns whether the table was out of date. */

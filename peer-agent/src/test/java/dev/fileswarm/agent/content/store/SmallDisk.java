@@ -1,12 +1,18 @@
 package dev.fileswarm.agent.content.store;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.platform.disk.Disk;
+import dev.fileswarm.agent.platform.libc.Libc;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,12 +56,20 @@ public final class SmallDisk implements AutoCloseable {
                 ? "size=" + Math.max(1, usedBytes) + ",nr_inodes="
                         + (ROOMY_INODES - Disk.current().freeInodes(folder))
                 : ROOMY;
-        try {
-            if (!succeeds("mount", "-o", "remount," + limits, folder.toString()))
-                throw new IOException(folder + " does not take " + limits);
-        } catch (InterruptedException e) {
-            throw new InterruptedIOException(e.toString());
+        // A story does this too often to start a program for it.
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment none = MemorySegment.NULL;
+            int status = (int) Mount.CALL.invokeExact(
+                    none, arena.allocateFrom(folder.toString()), none, Mount.REMOUNT, arena.allocateFrom(limits));
+            assertThat(status).isZero();
+        } catch (Throwable e) {
+            throw new IOException(folder + " does not take " + limits, e);
         }
+    }
+
+    private static final class Mount {
+        static final long REMOUNT = 32;
+        static final MethodHandle CALL = Libc.link("mount", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
     }
 
     /** Makes a folder appear at a second path, as a container's volume does. */
@@ -95,6 +109,10 @@ public final class SmallDisk implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        unmount(folder);
+    }
+
+    public static void unmount(Path folder) throws IOException {
         try {
             if (!succeeds("umount", "-l", folder.toString())) throw new IOException(folder + " stays mounted");
         } catch (InterruptedException e) {

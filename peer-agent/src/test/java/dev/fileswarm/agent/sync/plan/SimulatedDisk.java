@@ -210,7 +210,11 @@ class SimulatedDisk {
         backup.forEach((path, entry) -> {
             if (isFolder(TreePaths.parent(path))) write(path, entry);
         });
-        marker = new Folder.Marker(Set.of(-tick()), tick());
+        replaceMarker(new Folder.Marker(Set.of(-tick()), tick()));
+    }
+
+    void replaceMarker(Folder.Marker next) {
+        marker = next;
     }
 
     SortedMap<String, PathEntry> entries() {

@@ -60,6 +60,9 @@ class SimulatedMachine implements Folder, Tag, Sources {
     /** How many calls are left until the agent is killed, or until an answer of the tracker is lost; negative for never. */
     int callsToKill = -1;
 
+    /** Whether a fault has made a rename fail, so that the machine may have copied a folder instead. */
+    boolean hasFailedRename;
+
     int changesToLose = -1;
 
     /** Null while the agent does not run. */
@@ -122,6 +125,9 @@ class SimulatedMachine implements Folder, Tag, Sources {
     Folder openFolder() {
         return this;
     }
+
+    /** Call this before a command that looks at the folder. */
+    void awaitOpening() {}
 
     /** Ends the faults that are still to come. */
     void spare() {
@@ -261,6 +267,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     void select(PathSelection selection) {
+        awaitOpening();
         team.log(name + " selects " + selection);
         replica.select(selection);
         keptElsewhere = null;

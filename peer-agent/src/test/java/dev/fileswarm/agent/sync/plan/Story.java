@@ -171,6 +171,7 @@ final class Story {
         }
         if (!inodes.containsKey(author)) return;
 
+        team.machines.forEach(machine -> machine.hasFailedRename = false);
         boolean isRing = size > 1 && random.nextBoolean();
         for (int at = size; at > 0; at--) team.move(author, prefix + (at - 1), prefix + at);
         if (isRing) team.move(author, prefix + size, prefix + 0);
@@ -183,6 +184,7 @@ final class Story {
             machine.start();
         }
         team.settle();
+        inodes.keySet().removeIf(machine -> machine.hasFailedRename);
         inodes.forEach((machine, former) -> assertThat(inodesOf(
                         machine, IntStream.rangeClosed(1, size).mapToObj(at -> prefix + (isRing ? at % size : at))))
                 .as("the moved folders of %s", machine.name)
@@ -236,7 +238,7 @@ final class Story {
         int choice = random.nextInt(8);
         if (choice == 0) {
             team.log("the marker of " + machine.name + " is lost");
-            machine.disk.marker = SimulatedDisk.NO_MARKER;
+            machine.disk.replaceMarker(SimulatedDisk.NO_MARKER);
         } else if (choice < 3) {
             acceptDisks(machine);
         } else if (machine.disk.mountPoint != null) {
@@ -252,7 +254,8 @@ final class Story {
         if (!machine.isRunning()) return false;
         List<PathRow> points =
                 machine.table.waitingFor(Obstacle.Reason.DISK_CHANGED).toList();
-        machine.spare();
+        machine.callsToKill = -1;
+        machine.awaitOpening();
         for (PathRow point : points) {
             team.log(machine.name + " accepts the disk at " + point.path());
             team.reveal(machine);
@@ -445,12 +448,17 @@ final class Story {
         boolean isHeld = machine.table.count(Obstacle.Reason.HELD_DELETION) > 0;
         boolean hasSecrets = machine.table.count(Obstacle.Reason.WAS_IGNORED) > 0;
         inTheWay.forEach(row -> team.delete(machine, row.path()));
+        // A mount point cannot make way for a colleague's file.
+        boolean isDiskInTheWay = machine.table
+                .waitingFor(Obstacle.Reason.NOT_WRITABLE)
+                .anyMatch(row -> row.path().equals(machine.disk.mountPoint));
+        if (isDiskInTheWay) team.unplug(machine);
         answerHold(machine);
         if (hasSecrets) {
             team.log(machine.name + " confirms the files that were ignored");
             team.reveal(machine);
             machine.replica.confirmFormerlyIgnored();
         }
-        return acceptDisks(machine) || !inTheWay.isEmpty() || isHeld || hasSecrets;
+        return acceptDisks(machine) || !inTheWay.isEmpty() || isDiskInTheWay || isHeld || hasSecrets;
     }
 }
