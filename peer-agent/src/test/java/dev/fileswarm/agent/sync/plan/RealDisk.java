@@ -14,8 +14,10 @@ import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.mounts.MountTable;
+import dev.fileswarm.agent.sync.disk.Staging;
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.protocol.chain.PathEntry;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -250,5 +252,16 @@ final class RealDisk extends SimulatedDisk {
                 .isTrue();
         PathEntry.File written = fileOf(bytes.length - BYTES_BEFORE_FIRST_WRITE);
         return new PathEntry.File(written.content(), status.isExecutable(), written.modifiedNanos());
+    }
+
+    /** A file that a killed agent has left may have a second name in the user's folder. */
+    boolean isStaged(ContentId content) {
+        Staging staging = new Staging(root);
+        try {
+            return staging.has(content)
+                    && FileStatus.of(staging.fileOf(content)).links() == 1;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

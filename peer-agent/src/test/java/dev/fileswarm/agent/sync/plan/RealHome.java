@@ -3,7 +3,9 @@ package dev.fileswarm.agent.sync.plan;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.displaced.Journals;
+import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.working.PrivateFolders;
 import dev.fileswarm.agent.history.HistoryRecorder;
@@ -12,6 +14,7 @@ import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.swarm.library.FileHashes;
+import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.PathReview;
 import dev.fileswarm.agent.sync.store.StoredTable;
 import dev.fileswarm.agent.sync.store.SyncCache;
@@ -22,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -96,5 +100,24 @@ final class RealHome {
             }
             for (String name : backup.toFile().list()) Files.copy(backup.resolve(name), path.resolve(name));
         });
+    }
+
+    /** Stands for the session of a machine. */
+    record Owner(SimulatedMachine user) implements DiskFolder.Owner {
+        @Override
+        public Journal.Terms terms() {
+            return new Journal.Terms(ARTIFACT, 0, /* isPrivate= */ true, /* force= */ false, user.name, user.isWriter);
+        }
+
+        @Override
+        public Collection<String> mounts() {
+            return List.of();
+        }
+
+        @Override
+        public void leftOut(String path, LeftOutReason reason) {}
+
+        @Override
+        public void placed(List<Folder.Placement> placements) {}
     }
 }

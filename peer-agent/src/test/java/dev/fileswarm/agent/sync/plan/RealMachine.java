@@ -1,11 +1,8 @@
 package dev.fileswarm.agent.sync.plan;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.displaced.StepProbe;
-import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -39,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +130,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
             onDisk = faulty(
                     Folder.class,
                     new DiskFolder(new DiskFolder.Parts(
-                            folder.root, table, hasher, review, home.recorder, this::hear, new Owner())),
+                            folder.root, table, hasher, review, home.recorder, this::hear, new RealHome.Owner(this))),
                     method -> method.matches("place|release|rename|.*Marker"));
             return onDisk;
         } catch (AgentException e) {
@@ -465,7 +461,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     boolean finishFetches() {
         boolean hasChanged = super.finishFetches();
         supplies.forEach((content, supply) -> {
-            if (supply == Supply.READY && !isStaged(content))
+            if (supply == Supply.READY && !folder.isStaged(content))
                 RealDisk.unchecked(() -> {
                     staging.create();
                     Files.deleteIfExists(staging.fileOf(content));
@@ -473,16 +469,6 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
                 });
         });
         return hasChanged;
-    }
-
-    /** A file that a killed agent has left may have a second name in the user's folder. */
-    private boolean isStaged(ContentId content) {
-        try {
-            return staging.has(content)
-                    && FileStatus.of(staging.fileOf(content)).links() == 1;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override
@@ -493,7 +479,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
 
     @Override
     boolean isObtainable(ContentId content) {
-        return isStaged(content)
+        return folder.isStaged(content)
                 || home.keptFiles().anyMatch(kept -> kept.content().equals(content))
                 || super.isObtainable(content);
     }
@@ -507,23 +493,5 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     public boolean isFormer(String path, ContentId content) {
         return home.keptFiles()
                 .anyMatch(kept -> kept.path().equals(path) && kept.content().equals(content));
-    }
-
-    private final class Owner implements DiskFolder.Owner {
-        @Override
-        public Journal.Terms terms() {
-            return new Journal.Terms(RealHome.ARTIFACT, 0, /* isPrivate= */ true, /* force= */ false, name, isWriter);
-        }
-
-        @Override
-        public Collection<String> mounts() {
-            return List.of();
-        }
-
-        @Override
-        public void leftOut(String path, LeftOutReason reason) {}
-
-        @Override
-        public void placed(List<Placement> placements) {}
     }
 }
