@@ -44,6 +44,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -410,6 +411,11 @@ public final class DiskFolder implements Folder {
     @Override
     public Marker readMarker() throws IOException {
         return marker.read(disks.keepsFileNumbers(""));
+    }
+
+    @Override
+    public long newGeneration() {
+        return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }
 
     @Override

@@ -54,6 +54,9 @@ public interface Folder {
 
     Marker readMarker() throws IOException;
 
+    /** Returns a generation other than 0 that no marker has had. */
+    long newGeneration();
+
     /** Gives the marker this generation and no other, durably, and returns its stamp. */
     long writeMarker(long generation) throws IOException;
 

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +127,7 @@ public final class Restores {
 
     /** Commits the table, and makes the folder its own. A restored table's pending generation may be in a backup, so this takes another. */
     public static void mark(PathTable table, Folder folder) throws IOException {
-        table.update(state -> state.with(state.folder().marked(state.folder().generation(), newGeneration())));
+        table.update(state -> state.with(state.folder().marked(state.folder().generation(), folder.newGeneration())));
         table.commit(/* isDurable= */ true);
         writePending(table, folder);
         table.commit(/* isDurable= */ true);
@@ -155,11 +154,7 @@ public final class Restores {
     private static void writePending(PathTable table, Folder folder) throws IOException {
         long pending = table.state().folder().pending();
         long stamp = folder.writeMarker(pending);
-        table.update(state -> state.marked(stamp).with(state.folder().marked(pending, newGeneration())));
-    }
-
-    private static long newGeneration() {
-        return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        table.update(state -> state.marked(stamp).with(state.folder().marked(pending, folder.newGeneration())));
     }
 
     /**

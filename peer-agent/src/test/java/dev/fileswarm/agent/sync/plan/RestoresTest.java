@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sync.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.sync.table.FolderEvidence;
+import dev.fileswarm.protocol.chain.PathEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -148,6 +149,24 @@ class RestoresTest extends TeamFixture {
         assertChangesOfBenCount("", 4);
         assertThat(ben.disk.marker.generations())
                 .containsExactly(ben.table.state().folder().generation());
+    }
+
+    @Test
+    void a_disk_that_numbers_its_files_anew_has_neither_been_restored_nor_swapped_its_folders() {
+        ben.isRenumbering = true;
+        team.write(ben, "one/twin");
+        team.put(ben, "two", PathEntry.FOLDER);
+        ben.disk.copy("two/twin", ben.disk.nodes.get("one/twin"));
+        team.settle();
+        int versions = team.tracker.chain.size();
+        ben.kill();
+        for (String inner : List.of("", "/twin"))
+            ben.disk.nodes.put("one" + inner, ben.disk.nodes.put("two" + inner, ben.disk.nodes.get("one" + inner)));
+        ben.start();
+        team.settle();
+
+        assertThat(team.tracker.chain).hasSize(versions);
+        assertThat(ben.notices).isEmpty();
     }
 
     private void assertChangesOfBenCount(String others, int write) {

@@ -86,6 +86,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
 
     boolean hasUnreadableRules;
     boolean isMarkerReadOnly;
+    boolean isRenumbering;
 
     /** The disk that was last unmounted, and its mount point. */
     SimulatedDisk.Removable unplugged;
@@ -470,6 +471,11 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     @Override
+    public long newGeneration() {
+        return disk.tick();
+    }
+
+    @Override
     public long writeMarker(long generation) throws IOException {
         mayBeKilled();
         if (isMarkerReadOnly) throw new IOException("the marker cannot be written");
@@ -480,7 +486,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
 
     @Override
     public boolean keepsFileNumbers(String path) {
-        return true;
+        return !isRenumbering;
     }
 
     @Override
