@@ -7,6 +7,9 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.namesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
@@ -156,15 +159,25 @@ class ReleasedSyncsTest {
     }
 
     @Test
-    void a_reader_compares_with_a_version_from_before_it_joined() {
+    void a_reader_compares_with_a_version_that_only_the_history_of_a_member_has() throws Exception {
         cluster.startAgent("ines");
         cluster.startAgent("lena");
-        awaitSync("ines", "thesis", "current", 0);
+        Files.writeString(folder.resolve("ines/thesis/draft"), "draft 3");
+        awaitSync("lena", "thesis", "current", 1);
+        restartWithout("ines", StoreFile.PRIVATE_TREES);
+        restartWithout("lena", StoreFile.PRIVATE_TREES, StoreFile.INDEXES, StoreFile.HISTORY, StoreFile.WORKING_COPIES);
         String first = "ines/thesis:v" + (hasChains() ? 2 : 1);
-        cluster.run("lena", "withdraw", "--forget", first);
 
         assertThat(fields(cluster.run("lena", "diff", first, "ines/thesis"), "change", "path"))
                 .containsExactly("budget", "draft", "notes", CONFLICT_COPY, "outline");
+    }
+
+    private void restartWithout(String peer, StoreFile... lost) throws IOException, InterruptedException {
+        cluster.stopAgent(peer);
+        for (StoreFile file : lost)
+            Folders.deleteRecursively(
+                    file.in(HomeFile.STORE.in(cluster.commandLine(peer).home())));
+        cluster.startAgent(peer);
     }
 
     private List<String> conflictsOf(String peer) {
