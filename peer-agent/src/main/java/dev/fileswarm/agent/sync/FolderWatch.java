@@ -16,8 +16,8 @@ import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class FolderWatch implements AutoCloseable {
     private final DiskFolder disk;
     private final WorkBudget.Job audits;
     private final ChangeEvents events;
-    private Collection<String> mountPoints;
+    private Set<String> mountPoints;
     private volatile boolean isClosed;
 
     /** The events of one folder come in a row, and the rules judge them all alike. An outdated value only lets needless events through. */
@@ -56,7 +56,7 @@ final class FolderWatch implements AutoCloseable {
         this.table = table;
         this.disk = disk;
         this.audits = audits;
-        this.mountPoints = disk.mountPoints();
+        this.mountPoints = Set.copyOf(disk.mountPoints());
         this.events = new ChangeEvents(this::touched, () -> host.tell(Event.News.EVENTS_LOST));
     }
 
@@ -68,8 +68,8 @@ final class FolderWatch implements AutoCloseable {
 
     /** A disk that has been mounted has no events until {@link #follow} starts them afresh. Returns whether that is due. */
     boolean noteMounts() {
-        Collection<String> former = mountPoints;
-        mountPoints = disk.mountPoints();
+        Set<String> former = mountPoints;
+        mountPoints = Set.copyOf(disk.mountPoints());
         if (mountPoints.equals(former)) return false;
         events.renew();
         return true;

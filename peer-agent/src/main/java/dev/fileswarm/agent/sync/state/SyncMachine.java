@@ -155,7 +155,7 @@ public final class SyncMachine {
     /** Begins the next action that is due. The caller performs it, and passes its {@linkplain Event.Result result} to {@link #on}. */
     public Optional<Task> begin(long now) {
         if (running != null) throw new IllegalStateException(last + " has not ended");
-        int first = dueAt.containsKey(Action.CLOSE) ? 0 : last.ordinal() + 1;
+        int first = dueAt.containsKey(Action.CLOSE) ? 0 : TURN.indexOf(last) + 1;
         for (int position = first; position < first + TURN.size(); position++) {
             Action action = TURN.get(position % TURN.size());
             if (nanosUntil(action, now) > 0) continue;
