@@ -303,6 +303,11 @@ public final class DiskFolder implements Folder {
     }
 
     @Override
+    public Collection<String> pendingPaths() {
+        return parts.reads.changes().peek();
+    }
+
+    @Override
     public void read(PathRow row) {
         parts.reads.add(row);
     }

@@ -34,6 +34,9 @@ public interface Folder {
     /** The names in a folder, which is empty for the root. */
     Collection<String> list(String path) throws IOException;
 
+    /** The paths whose events have come, and have yet to go to {@link Replica#look}. */
+    Collection<String> pendingPaths();
+
     /** Begins to hash a file, unless it has begun already. The result goes to {@link Replica#hashed}. */
     void read(PathRow row);
 

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.agent.sync.table.Revision;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -68,20 +69,24 @@ record Scanner(PathTable table, Folder folder) {
     }
 
     /**
-     * Looks in some folders for the new names of vacated paths. It leaves any other file to its event, since that file's own former
-     * name may not be known as vacated yet.
+     * Looks for the new names of vacated paths, in some folders and among the pending events. It leaves any other file to its event,
+     * since that file's own former name may not be known as vacated yet.
      */
     void lookForMoved(Collection<String> parents) {
-        for (String parent : parents) {
-            try {
-                boolean isWhole = false;
-                for (int tries = 0; tries < MAX_LISTINGS && !isWhole; tries++) {
-                    isWhole = true;
-                    for (String name : folder.list(parent)) isWhole &= lookIfMoved(TreePaths.child(parent, name));
+        Set<String> tried = new HashSet<>();
+        boolean isWhole = parents.isEmpty();
+        for (int count = 0; count < MAX_LISTINGS && !isWhole; count++) {
+            List<String> paths = new ArrayList<>();
+            for (String parent : parents) {
+                try {
+                    folder.list(parent).forEach(name -> paths.add(TreePaths.child(parent, name)));
+                } catch (IOException e) {
+                    if (!parent.isEmpty()) look(parent, /* isDeep= */ true);
                 }
-            } catch (IOException e) {
-                if (!parent.isEmpty()) look(parent, /* isDeep= */ true);
             }
+            paths.addAll(folder.pendingPaths());
+            isWhole = true;
+            for (String path : paths) isWhole &= !tried.add(path) || lookIfMoved(path);
         }
     }
 
@@ -90,10 +95,12 @@ record Scanner(PathTable table, Folder folder) {
         PathRow row = table.get(path);
         if (row.disk().exists() && !row.disk().isOpenFolder() && !row.disk().isBlockedBy(Obstacle.Reason.UNSEEN))
             return true;
-        Local found = find(row);
-        boolean isOther = found.isBlockedBy(Obstacle.Reason.UNREAD)
-                && table.sourcesOf(row.with(found)).findAny().isEmpty();
-        if (!found.exists() || isOther || found.equals(row.disk())) return found.exists();
+        if (table.isReachable(path)) {
+            Local found = find(row);
+            boolean isOther = found.isBlockedBy(Obstacle.Reason.UNREAD)
+                    && table.sourcesOf(row.with(found)).findAny().isEmpty();
+            if (!found.exists() || isOther || found.equals(row.disk())) return found.exists();
+        }
         look(path, /* isDeep= */ false);
         return table.get(path).disk().exists();
     }

@@ -371,6 +371,11 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     @Override
+    public Collection<String> pendingPaths() {
+        return List.copyOf(disk.events);
+    }
+
+    @Override
     public void read(PathRow row) {
         reads.put(row.path(), row);
     }
