@@ -24,8 +24,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("sync")
 class SyncTimesTest extends SyncFixture {
-    private static final Instant FUTURE = Instant.now().plus(3_650, ChronoUnit.DAYS);
-
     @BeforeEach
     void shareWithBen() throws Exception {
         share(List.of("ben"), List.of());
@@ -44,7 +42,7 @@ class SyncTimesTest extends SyncFixture {
 
     @Test
     void a_file_from_the_future_gets_the_time_of_its_edit() throws Exception {
-        send("plan", "first", FUTURE);
+        send("plan", "first", Instant.now().plus(3_650, ChronoUnit.DAYS));
         assertThat(timeOn("ben", "plan")).isEqualTo(timeOn("anna", "plan"));
 
         send("plan", "edited", Instant.now().plusSeconds(60));

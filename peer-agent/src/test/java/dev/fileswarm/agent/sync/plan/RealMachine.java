@@ -57,6 +57,9 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     private static final long PATIENCE_NANOS =
             TIMING.settleNanos() + TIMING.quiet().toNanos();
 
+    /** A sync tries an open file again and again, so faults without a limit would never let it rest. */
+    private static final int FAULTS_PER_CHANGE = 20;
+
     private static final int ACTIONS_ON_A_FULL_DISK = 3;
 
     Faults faults;
@@ -81,6 +84,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     private boolean hasFailed;
     private int actionsUntilRoom;
     private int faultCount;
+    private int faultLimit = FAULTS_PER_CHANGE;
 
     RealMachine(SimulatedTeam team, String name, boolean isWriter, RealDisks disks, Faults faults) {
         super(team, name, isWriter, new RealDisk(disks.folderOf(name), disks::newFolder));
@@ -204,7 +208,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
 
     private void strike(String step) throws IOException {
         if (isDead) throw new Kill();
-        Faults.Kind kind = isActing ? faults.at(this) : null;
+        Faults.Kind kind = isActing && faultCount < faultLimit ? faults.at(this) : null;
         if (kind == null) return;
         team.log("  " + name + " has a " + kind + " " + step.replaceAll("\\.[0-9a-f]{8}\\.", "."));
         hasFailed = true;
@@ -386,7 +390,9 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     /** A step that has changed nothing may have asked for a file that was open. */
     @Override
     boolean work() {
-        boolean hasNews = hearEvents() | finishFetches() | hearOfOthers();
+        boolean hasNews = hearEvents();
+        hasNews |= finishFetches();
+        hasNews |= hearOfOthers();
         finishReads();
         return step() || hasNews || (finishReads() && step());
     }
@@ -431,6 +437,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     boolean hearEvents() {
         List<String> paths = List.copyOf(disk.events);
         disk.events.clear();
+        if (!paths.isEmpty()) faultLimit = faultCount + FAULTS_PER_CHANGE;
         for (String path : paths) {
             if (!disk.nodes.containsKey(path) && table.get(path).isTracked()) changes.addVanished(path, nanos);
             else changes.add(path, nanos);
@@ -448,7 +455,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
         reads.clear();
         while (hasher.hasSmallFiles()) LockSupport.parkNanos(200_000);
         hashed.stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         result -> order.indexOf(result.getKey().path())))
                 .forEach(result -> replica.hashed(result.getKey(), result.getValue()));
         hashed.clear();
@@ -480,7 +487,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     @Override
     boolean isObtainable(ContentId content) {
         return folder.isStaged(content)
-                || home.keptFiles().anyMatch(kept -> kept.content().equals(content))
+                || home.keptFiles().anyMatch(kept -> kept.content().equals(content.toString()))
                 || super.isObtainable(content);
     }
 
@@ -492,6 +499,6 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
     @Override
     public boolean isFormer(String path, ContentId content) {
         return home.keptFiles()
-                .anyMatch(kept -> kept.path().equals(path) && kept.content().equals(content));
+                .anyMatch(kept -> kept.path().equals(path) && kept.content().equals(content.toString()));
     }
 }

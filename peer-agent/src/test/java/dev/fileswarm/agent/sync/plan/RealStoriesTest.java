@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,20 +26,15 @@ class RealStoriesTest extends ReplicaSimulationTest {
     private RealDisks disks;
 
     @BeforeEach
-    void mount(@TempDir Path folder) throws Exception {
+    void mount(@TempDir Path folder, TestInfo test) throws Exception {
         disks = new RealDisks(folder);
+        assumeTrue(
+                disks.canMount() || !test.getDisplayName().contains("disk"), "skipped: mounting needs root on Linux");
     }
 
     @AfterEach
     void unmount() throws IOException {
         disks.close();
-    }
-
-    @Override
-    @Test
-    void a_disk_that_comes_or_goes_deletes_and_publishes_nothing() {
-        assumeTrue(disks.canMount(), "skipped: mounting needs root on Linux");
-        super.a_disk_that_comes_or_goes_deletes_and_publishes_nothing();
     }
 
     @Override
