@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SyncMachineTest {
     private static final SyncTiming TIMING = SyncTiming.STANDARD;
     private static final long QUIET = TIMING.quiet().toNanos();
-    private static final AgentException OFFLINE = ErrorCode.TRACKER_UNREACHABLE.exception("no tracker", "wait");
-    private static final AgentException FULL = ErrorCode.FILE_REFUSED.exception("no room", "free some");
-    private static final AgentException FORBIDDEN = ErrorCode.NOT_ALLOWED.exception("no writer", "ask");
+    private final AgentException offline = ErrorCode.TRACKER_UNREACHABLE.exception("no tracker", "wait");
+    private final AgentException full = ErrorCode.FILE_REFUSED.exception("no room", "free some");
+    private final AgentException forbidden = ErrorCode.NOT_ALLOWED.exception("no writer", "ask");
 
     private final RecentChanges changes = new RecentChanges(TIMING);
     private final Map<Action, Event.Result> outcomes = new EnumMap<>(Action.class);
@@ -142,7 +142,7 @@ class SyncMachineTest {
 
         tell(Command.PAUSE);
         assertThat(machine.isObsolete()).isTrue();
-        tell(new Event.Failed(FULL, /* isTableInDoubt= */ true));
+        tell(new Event.Failed(full, /* isTableInDoubt= */ true));
         changes.add("a.txt", now);
 
         assertThat(runFor(2 * TIMING.minuteNanos())).containsExactly(Action.CLOSE, Action.OPEN, Action.REPORT);
@@ -166,10 +166,10 @@ class SyncMachineTest {
 
     @Test
     void aTableThatFailsIsOpenedAgainAfterGrowingPausesAndItsProblemStaysMeanwhile() {
-        outcomes.put(Action.STEP, new Event.Failed(FULL, /* isTableInDoubt= */ true));
+        outcomes.put(Action.STEP, new Event.Failed(full, /* isTableInDoubt= */ true));
         assertThat(run()).containsSubsequence(Action.STEP, Action.CLOSE, Action.REPORT);
         assertThat(runFor(7 * QUIET)).filteredOn(Action.OPEN::equals).hasSize(3);
-        assertThat(lastReport.problem()).isSameAs(FULL);
+        assertThat(lastReport.problem()).isSameAs(full);
 
         outcomes.clear();
         runFor(8 * QUIET);
@@ -179,7 +179,7 @@ class SyncMachineTest {
 
     @Test
     void aCommandMakesAFailedSyncTryAgainAndWaitsForTheOutcome() {
-        outcomes.put(Action.STEP, new Event.Failed(OFFLINE, /* isTableInDoubt= */ false));
+        outcomes.put(Action.STEP, new Event.Failed(offline, /* isTableInDoubt= */ false));
         assertThat(run()).doesNotContain(Action.CLOSE);
         assertThat(machine.isPending(now)).isFalse();
 
@@ -192,7 +192,7 @@ class SyncMachineTest {
     @ParameterizedTest
     @EnumSource(names = {"RETRY", "ROUTINE", "AUDIT", "CHECK_ROLE"})
     void periodicWorkComesBackAfterItHasFailed(Action action) {
-        outcomes.put(action, new Event.Failed(FULL, /* isTableInDoubt= */ false));
+        outcomes.put(action, new Event.Failed(full, /* isTableInDoubt= */ false));
         assertThat(runFor(TIMING.minuteNanos() + QUIET)).contains(action);
         outcomes.clear();
         assertThat(runFor(2 * TIMING.minuteNanos())).contains(action);
@@ -224,9 +224,9 @@ class SyncMachineTest {
 
     @Test
     void aRefusedWriterIsHeldUpAndChecksItsRole() {
-        outcomes.put(Action.STEP, new Event.Refused(FORBIDDEN, table()));
+        outcomes.put(Action.STEP, new Event.Refused(forbidden, table()));
         assertThat(run()).containsSubsequence(Action.STEP, Action.CHECK_ROLE);
-        assertThat(lastReport).extracting(Task::refusal, Task::isHeldUp).containsExactly(FORBIDDEN, true);
+        assertThat(lastReport).extracting(Task::refusal, Task::isHeldUp).containsExactly(forbidden, true);
 
         tell(new Event.RoleChecked(/* mayPublish= */ false));
         tell(News.RESULT);
