@@ -34,6 +34,7 @@ class DurableWritesArchitectureTest {
                 Map.ofEntries(
                         entry("DurableFiles FolderSync PosixBatch Syncer", "own the rule"),
                         entry("SteadyFile JdkFile MapMemory", "sync content and its resume data"),
+                        entry("SteadyPath", "is the file of a table, which syncs when its store asks"),
                         entry("KnownPeers", "changes its file in place, beside other processes"),
                         entry("StateFile", "fills a spare file when the disk is full"),
                         entry("IdentityFile", "must not replace the key of a faster process")));
@@ -65,7 +66,9 @@ class DurableWritesArchitectureTest {
                         entry("ContentUpload FileFetch Loan SortedNames", "write temporary files"),
                         entry("Annex ChainIndexes CutList FileHashes", "fill caches, which their readers verify"),
                         entry("Journal", "appends lines, and syncs them before it relies on them"),
-                        entry("AttachPoint StateFile VersionMetadata", "fill a file that they then rename"),
+                        entry(
+                                "AttachPoint GitignoreAnswer StateFile VersionMetadata",
+                                "fill a file that they then rename"),
                         entry(
                                 "ContentFolder PendingUpload RangeJournal",
                                 "keep resume data, which is checked before it is used"),

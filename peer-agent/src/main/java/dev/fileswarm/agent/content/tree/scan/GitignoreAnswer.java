@@ -1,5 +1,10 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
+import dev.fileswarm.agent.content.store.DurableFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +40,22 @@ public final class GitignoreAnswer {
         if (in(text).equals(Optional.of(usesGitignore))) return;
         String line = "#gitignore: " + (usesGitignore ? "yes" : "no");
         String ending = text.contains("\r\n") ? "\r\n" : text.contains("\r") && !text.contains("\n") ? "\r" : "\n";
-        Files.writeString(file, in(text).isPresent() ? LINE.matcher(text).replaceAll(line) : line + ending + text);
+        replace(
+                RealPaths.ofOrSame(file),
+                in(text).isPresent() ? LINE.matcher(text).replaceAll(line) : line + ending + text);
+    }
+
+    /** A file that has lost lines would publish their paths. The draft has a name that is never synced. */
+    private static void replace(Path file, String text) throws IOException {
+        Path draft = file.resolveSibling(OwnFiles.SYNC_PREFIX + ".answer");
+        try {
+            Files.writeString(draft, text);
+            if (Files.exists(file))
+                FileAccess.current().setPermissions(draft, FileAccess.current().permissionsOf(file));
+            SteadyFile.sync(draft);
+            DurableFiles.rename(draft, file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 }

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
@@ -104,5 +106,18 @@ class IgnoreRulesTest {
         Files.createSymbolicLink(root.resolve(OWN), Path.of("gone"));
 
         assertRefused(OWN, "neither a file nor a link to one");
+    }
+
+    @Test
+    void an_answer_that_a_full_disk_cannot_take_loses_no_line() throws Exception {
+        String lines = "secret\n".repeat(585); // one byte short of a block
+        try (SmallDisk _ = SmallDisk.mount(root, 64)) {
+            write(OWN, lines);
+            SmallDisk.fill(root.resolve("ballast"));
+
+            assertThatIOException().isThrownBy(() -> GitignoreAnswer.record(root, true));
+
+            assertThat(root.resolve(OWN)).hasContent(lines);
+        }
     }
 }
