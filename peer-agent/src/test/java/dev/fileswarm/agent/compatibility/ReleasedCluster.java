@@ -336,7 +336,7 @@ final class ReleasedCluster {
         return runner.with("FILESWARM_HOME", home(peer).toString()).with("FILESWARM_TRACKER", tracker.url());
     }
 
-    private Path home(String peer) {
+    Path home(String peer) {
         return folder.resolve(peer).resolve("home");
     }
 

@@ -168,15 +168,14 @@ class ReleasedSyncsTest {
         restartWithout("lena", StoreFile.PRIVATE_TREES, StoreFile.INDEXES, StoreFile.HISTORY, StoreFile.WORKING_COPIES);
         String first = "ines/thesis:v" + (hasChains() ? 2 : 1);
 
-        assertThat(fields(cluster.run("lena", "diff", first, "ines/thesis"), "change", "path"))
+        assertThat(fields(
+                        cluster.run("lena", "diff", first, "ines/thesis", "--give-up-after", "120"), "change", "path"))
                 .containsExactly("budget", "draft", "notes", CONFLICT_COPY, "outline");
     }
 
     private void restartWithout(String peer, StoreFile... lost) throws IOException, InterruptedException {
         cluster.stopAgent(peer);
-        for (StoreFile file : lost)
-            Folders.deleteRecursively(
-                    file.in(HomeFile.STORE.in(cluster.commandLine(peer).home())));
+        for (StoreFile file : lost) Folders.deleteRecursively(file.in(HomeFile.STORE.in(cluster.home(peer))));
         cluster.startAgent(peer);
     }
 
