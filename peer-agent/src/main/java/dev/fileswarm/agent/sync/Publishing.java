@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -28,7 +29,9 @@ final class Publishing implements AutoCloseable {
         driver.order(session -> session.requests().beginPublishing(allowed, message, rereadsEdits));
         SyncReport report = driver.awaitPublished();
         if (report.problem() != null || allowed.isEmpty()) return report;
-        driver.order(session -> session.requests().confirm(allowed));
+        for (String point : driver.ask(session -> session.requests().confirm(allowed)))
+            listener.on(new AgentEvent.Warning(
+                    "no disk at " + TreePaths.quote(point) + " waits for an answer; check its path in the status"));
         WatchStatus.Unshared before = report.status().unshared();
         long held = before.heldDeletions() + before.heldIncomingDeletions();
         if (SyncRequests.allowsDeletions(allowed) && held > 0)

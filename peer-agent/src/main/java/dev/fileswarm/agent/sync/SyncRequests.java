@@ -24,12 +24,12 @@ record SyncRequests(SyncSession session, PathTable table, Replica replica, Chain
         if (rereadsEdits) replica.reread(Obstacle.Reason.STAYS_LOCAL);
     }
 
-    /** Lets the paths go on that wait for one of these values of {@code --allow}. */
-    void confirm(List<String> allowed) {
+    /** Lets the paths go on that wait for one of these values of {@code --allow}. Returns the named paths at which no disk waits. */
+    List<String> confirm(List<String> allowed) {
         rereadKeptBack(); // a file that was being read when the command began was judged without its allowances
         if (allowsDeletions(allowed)) replica.confirmDeletions();
-        WaitingPaths.answerDisks(allowed, replica);
         if (allowed.contains(Finding.Kind.EXCLUDED.word())) replica.confirmFormerlyIgnored();
+        return WaitingPaths.answerDisks(allowed, replica);
     }
 
     private void rereadKeptBack() {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync;
 
+import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sync.disk.SyncTiming;
@@ -34,7 +35,10 @@ final class SyncSources implements Sources {
     private final SyncCache cache;
     private final Map<ContentId, Long> lostSinceNanos = new HashMap<>();
     private final Map<String, Boolean> absences = new HashMap<>();
-    private @Nullable Set<String> formerStates;
+    private Set<String> formerStates = Set.of();
+
+    /** The records from which the former states are. History replaces them at each change. */
+    private @Nullable HistoryLog indexed;
 
     SyncSources(SyncParts parts, ArtifactId artifact, SyncTiming timing, SyncFetches fetches, SyncCache cache) {
         this.parts = parts;
@@ -47,7 +51,8 @@ final class SyncSources implements Sources {
     /** Forgets the answers of the tracker and of history. */
     void refresh() {
         absences.clear();
-        formerStates = null;
+        indexed = null;
+        formerStates = Set.of();
         long nowNanos = parts.clock().nanos();
         lostSinceNanos.values().removeIf(since -> nowNanos - since > 10 * timing.minuteNanos());
     }
@@ -84,13 +89,16 @@ final class SyncSources implements Sources {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // comparing the records would cost as much as indexing them
     public boolean isFormer(String path, ContentId content) {
         try {
-            if (formerStates == null)
-                formerStates = parts.history().records(artifact).files().stream()
+            HistoryLog records = parts.history().records(artifact);
+            if (records != indexed)
+                formerStates = records.files().stream()
                         .filter(kept -> kept.reason() != KeptFile.Reason.DISCARDED)
                         .map(kept -> kept.content() + kept.path())
                         .collect(Collectors.toSet());
+            indexed = records;
             return formerStates.contains(content + path);
         } catch (IOException e) {
             log.info("history cannot be read: {}", e.toString());

@@ -153,7 +153,7 @@ final class WaitingPaths {
                         names + describeFinding(detail), IGNORING + "; to publish it: ", allowanceFor(detail, paths));
             case WAS_IGNORED ->
                 addAllowable(
-                        names + ", which the rules have left out until a move or a colleague changed that",
+                        names + ", which the rules have left out so far, and no longer do",
                         IGNORING + "; to publish it: ",
                         Finding.Kind.EXCLUDED.word());
             case LINK_LEADS_OUTSIDE ->
@@ -229,14 +229,16 @@ final class WaitingPaths {
                 DELETING_DISK + point));
     }
 
-    /** Passes on the answers about mount points that are among a command's allowances. */
-    static void answerDisks(List<String> allowed, Replica replica) {
+    /** Passes on the answers about mount points that are among a command's allowances. Returns the named paths at which no disk waits. */
+    static List<String> answerDisks(List<String> allowed, Replica replica) {
+        List<String> unasked = new ArrayList<>();
         for (String word : allowed) {
-            if (word.startsWith(KEEPING_DISK))
-                replica.acceptDisk(word.substring(KEEPING_DISK.length()), /* deletesMissing= */ false);
-            else if (word.startsWith(DELETING_DISK))
-                replica.acceptDisk(word.substring(DELETING_DISK.length()), /* deletesMissing= */ true);
+            boolean deletesMissing = word.startsWith(DELETING_DISK);
+            if (!deletesMissing && !word.startsWith(KEEPING_DISK)) continue;
+            String point = word.substring((deletesMissing ? DELETING_DISK : KEEPING_DISK).length());
+            if (!replica.acceptDisk(point, deletesMissing)) unasked.add(point);
         }
+        return unasked;
     }
 
     private static String describeFinding(String kind) {

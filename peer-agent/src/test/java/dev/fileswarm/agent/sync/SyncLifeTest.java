@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -18,9 +19,14 @@ import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.sync.disk.SyncTiming;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -76,6 +82,37 @@ class SyncLifeTest extends SyncFixture {
                     .build();
             assertThat(anna().push(push, NOBODY).version().files()).isEqualTo(4 + delayMillis);
         }
+    }
+
+    /** Otherwise a second restore would publish the outdated file as a conflict copy. */
+    @Test
+    void a_file_counts_as_outdated_as_soon_as_history_has_it() throws Exception {
+        shareWithBen();
+        SyncParts parts =
+                AgentInternals.of(agents.agent("ben")).watches().syncs().parts();
+        SyncSources sources = new SyncSources(parts, Reference.parse(DOCS).artifact(), SyncTiming.STANDARD, null, null);
+        ContentId first = new StreamHasher().hash(docs.resolve("a.txt"));
+        assertThat(sources.isFormer("a.txt", first)).isFalse();
+
+        save("anna", "a.txt", "second");
+        awaitFile("ben", "a.txt", "second");
+        awaitEqual(PAIR);
+
+        assertThat(sources.isFormer("a.txt", first)).isTrue();
+    }
+
+    @Test
+    void an_answer_about_a_disk_that_does_not_wait_is_told_so() throws Exception {
+        share(List.of(), List.of());
+        List<AgentEvent> events = new ArrayList<>();
+        anna().push(
+                        PushRequest.of(docs, PushTarget.parse("docs"))
+                                .allowed(List.of("disk:typo"))
+                                .build(),
+                        events::add);
+        assertThat(events)
+                .anyMatch(event -> event instanceof AgentEvent.Warning warning
+                        && warning.text().startsWith("no disk at \"typo\""));
     }
 
     @Test

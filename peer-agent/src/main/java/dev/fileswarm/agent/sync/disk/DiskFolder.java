@@ -453,7 +453,7 @@ public final class DiskFolder implements Folder {
                         "the sync of " + root + " fetches " + paths.names(MAX_NAMED_MISSING)
                                 + " again, because the folder may have been restored from a backup: its "
                                 + OwnFiles.SYNC_PREFIX
-                                + " was changed or removed, or files were copied over it; if that change was yours, wait ten seconds and make it again"));
+                                + " was changed or removed, or files were copied over it; to delete or revert such a file, wait ten seconds, and do that again without touching the marker"));
     }
 
     @Override
