@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Moves {
-    /** The user may rename a file again while the sync does. */
-    private static final int MAX_TRIES = 8;
+    /** The user may rename a file again while the sync does. Only a changed row earns another try, and giving up doubles the file. */
+    private static final int MAX_TRIES = 64;
 
     private final PathTable table;
     private final OwnMoves own;

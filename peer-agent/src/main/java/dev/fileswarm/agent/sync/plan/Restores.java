@@ -13,7 +13,9 @@ import dev.fileswarm.protocol.chain.PathEntry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -163,17 +165,18 @@ public final class Restores {
      */
     void inspect(Stream<PathRow> rows) {
         Instant now = member.time().instant();
-        boolean hasRewritten = false;
+        List<PathRow> rewritten = new ArrayList<>();
         for (PathRow row : (Iterable<PathRow>) rows.filter(Restores::hasChanged)::iterator) {
             FileIdentity former = row.base().identity();
             FileIdentity found = row.disk().identity();
             if (!folder.keepsFileNumbers(row.path())) continue;
-            hasRewritten |= found.sizeBytes() == former.sizeBytes() && hasTimeOf(found, former);
+            if (found.sizeBytes() == former.sizeBytes() && hasTimeOf(found, former)) rewritten.add(row);
             if (found.inode() == former.inode() && !isNewer(row) && !hasTimeOf(found, former))
                 backdatedUntil = now.plus(PATIENCE);
         }
-        if (hasRewritten) rewrittenUntil = now.plus(PATIENCE);
-        if (hasRewritten && areAllFilesNew()) ofFiles = Evidence.RESTORED;
+        if (!rewritten.isEmpty()) rewrittenUntil = now.plus(PATIENCE);
+        if (!rewritten.isEmpty() && areAllFilesNew() && rewritten.stream().anyMatch(this::isCopy))
+            ofFiles = Evidence.RESTORED;
         else if (ofFiles == Evidence.NONE
                 && now.isBefore(rewrittenUntil)
                 && now.isBefore(backdatedUntil)
@@ -206,6 +209,12 @@ public final class Restores {
         boolean areNew = files.hasNext();
         while (areNew && files.hasNext()) areNew = folder.isNewToDisk(files.next());
         return areNew;
+    }
+
+    /** A rename also leaves a file's size and time as they were, and a path that has gone again passes for a new file. */
+    private boolean isCopy(PathRow row) {
+        return row.disk().identity().inode() != row.base().identity().inode()
+                || folder.examine(row).exists();
     }
 
     /** Call this for each row that is about to be planned, before moves are looked for. Returns the row as the table then has it. */
