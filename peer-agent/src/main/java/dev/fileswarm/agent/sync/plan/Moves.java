@@ -189,6 +189,21 @@ final class Moves {
 
     /** Ignored files go along, and their new paths may not be ignored. The guards have to outlast a crash. */
     void guardTargets(Move move) {
+        guardTargets(move, _ -> true);
+    }
+
+    /** The same for a move that the table's disk has already. A guard in a folder that is absent would only be passed on for ever. */
+    void guardArrivals(Move move) {
+        guardTargets(
+                move,
+                target -> table.above(target.path()).stream()
+                        .filter(above -> !above.disk().isOpenFolder())
+                        .findFirst()
+                        .map(above -> above.disk().exists())
+                        .orElse(true));
+    }
+
+    private void guardTargets(Move move, Predicate<PathRow> mayExist) {
         Scanner scanner = new Scanner(table, folder);
         folder.forgetRules(); // the event for a line may be late
         List<PathRow> targets = table.subtree(move.from).stream()
@@ -196,6 +211,7 @@ final class Moves {
                         row.disk().isBlockedBy(Obstacle.Reason.IGNORED) || row.isGuarded() || scanner.mayBeListed(row))
                 .map(row -> table.get(move.apply(row.path())))
                 .filter(target -> !target.isGuarded() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED))
+                .filter(mayExist)
                 .toList();
         targets.forEach(target -> table.put(target.guarded(true)));
         if (!targets.isEmpty()) table.commit(/* isDurable= */ true);

@@ -173,7 +173,7 @@ record OwnMoves(PathTable table, Folder folder) {
                         table.sourcesOf(row).map(source -> new Move(source.path(), row.path()))))
                 .distinct()
                 .toList()
-                .forEach(moves::guardTargets);
+                .forEach(moves::guardArrivals);
         Draft later = new Draft(table);
         if (isHeldUp) draftDisplaced(later);
         if (!later.isEmpty()) return;

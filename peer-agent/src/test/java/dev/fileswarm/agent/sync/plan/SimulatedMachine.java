@@ -270,8 +270,17 @@ class SimulatedMachine implements Folder, Tag, Sources {
     void select(PathSelection selection) {
         awaitOpening();
         team.log(name + " selects " + selection);
-        replica.select(selection);
         keptElsewhere = null;
+        obey(() -> replica.select(selection));
+    }
+
+    /** Runs a user's command. It can be killed, since its commit renews the marker. */
+    void obey(Runnable command) {
+        try {
+            command.run();
+        } catch (Kill e) {
+            killed();
+        }
     }
 
     void passMinute() {

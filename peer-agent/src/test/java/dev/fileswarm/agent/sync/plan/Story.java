@@ -268,8 +268,8 @@ final class Story {
         if (!machine.isRunning() || machine.table.count(PathTable.Index.HELD) == 0) return;
         boolean confirms = random.nextBoolean() || authors.size() == 1;
         team.log(machine.name + (confirms ? " confirms" : " takes back") + " the deletions");
-        if (confirms) machine.replica.confirmDeletions();
-        else machine.replica.takeBackDeletions("");
+        if (confirms) machine.obey(machine.replica::confirmDeletions);
+        else machine.obey(() -> machine.replica.takeBackDeletions(""));
     }
 
     private void suffer(Mishap mishap, SimulatedMachine machine) {
