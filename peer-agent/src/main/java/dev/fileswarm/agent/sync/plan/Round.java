@@ -148,7 +148,8 @@ final class Round {
     }
 
     private void plan(List<PathRow> rows) throws IOException, InterruptedException {
-        for (PathRow row : rows) table.put(restores.withoutDoubt(table.agreed(table.get(row.path()))));
+        for (PathRow row : rows)
+            table.put(restores.withoutDoubt(table.agreed(absentIfBelowFile(table.get(row.path())))));
         List<PathRow> sent = new ArrayList<>();
         List<String> taken = new ArrayList<>();
         for (PathRow due : rows) {
@@ -182,6 +183,15 @@ final class Round {
         for (String path : taken) {
             if (!isRemoval(table.get(path)) && !placements.containsKey(path)) take(table.get(path));
         }
+    }
+
+    /** A moved file can take a folder's name without being hashed, so no look has cleared the rows that waited in that folder. */
+    private PathRow absentIfBelowFile(PathRow row) {
+        boolean isBelowFile = row.waiting() != null
+                && row.disk().exists()
+                && table.above(row.path()).stream()
+                        .anyMatch(above -> above.disk().entry() instanceof PathEntry.File);
+        return isBelowFile ? row.with(Local.ABSENT) : row;
     }
 
     /** If the user has overwritten an entry that nobody else has, the others would wait for it as long as this path does. */

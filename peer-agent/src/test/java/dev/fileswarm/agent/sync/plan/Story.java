@@ -159,11 +159,11 @@ final class Story {
         if (team.isTrackerAway || !author.isWriter || !author.isRunning()) return;
         author.holdUp(false);
         team.settle();
-        team.now = team.now.plusSeconds(60); // right after a restore, a missing path is fetched again
         String prefix = "ring" + team.tracker.nextId().tree().content().shortForm() + "-";
         int size = 1 + random.nextInt(3);
         for (int at = 0; at < size; at++) team.write(author, prefix + at + "/file");
         team.settle();
+        team.now = team.now.plusSeconds(60); // right after a restore, a missing path is fetched again
         Map<SimulatedMachine, List<Long>> inodes = new LinkedHashMap<>();
         for (SimulatedMachine machine : team.running().toList()) {
             if (!machine.table.state().selection().hasPatterns())
