@@ -137,8 +137,9 @@ class Team:
             self._successes["turns by hand"] += 1
 
     def _read(self, machine: Machine) -> dict[Path, str]:
+        """Leaves out the marker, whose generation is each machine's own."""
         root, files = self._folder_on(machine), {}
-        for file in root.rglob("*"):
+        for file in set(root.rglob("*")) - set(root.glob(".fileswarm-sync/*")):
             with contextlib.suppress(FileNotFoundError, IsADirectoryError):
                 files[file.relative_to(root)] = file.read_text()
         return files
