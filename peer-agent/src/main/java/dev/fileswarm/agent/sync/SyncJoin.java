@@ -74,7 +74,7 @@ final class SyncJoin {
         return report.status();
     }
 
-    /** That is no error, since a colleague may be about to add the path. */
+    /** Patterns that match no file get only a warning, since a colleague may be about to add the path. */
     private void warnOfEmptyPart() throws AgentException, InterruptedException {
         PathSelection selection = request.selection();
         if (selection != null

@@ -176,7 +176,7 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
         });
     }
 
-    /** Empty if there is no table. The sync's thread may close the table meanwhile, so a failure is tried again once. */
+    /** Returns empty if the sync has no table. A failed read is repeated once, since the sync's thread may have closed the table. */
     private <T> Optional<T> read(Reading<T> reading) throws IOException {
         Supplier<Optional<T>> once = () -> openForReading().flatMap(open -> {
             Map.Entry<StoredTable.Commit, StoredTable.Frozen> last = open.freezeLastCommit();

@@ -44,7 +44,7 @@ public record FetchOptions(
         return of(null, seconds, null);
     }
 
-    /** These options for a question that somebody waits for, such as a listing or a comparison. It never waits without a limit. */
+    /** Returns these options with an idle timeout, for a lookup such as a listing or a comparison. */
     public FetchOptions forLookup() {
         long seconds = Objects.requireNonNullElse(idleTimeoutSeconds, LOOKUP_TIMEOUT_SECONDS);
         return new FetchOptions(from, seconds, transport, reuse, pauseAtPercent);

@@ -114,7 +114,7 @@ final class Draft {
             boolean isSent = !above.isGuarded()
                     && Planner.decide(above) == Planner.Step.SEND
                     && !above.base().isDoubted();
-            // The name of a folder that was synced is no secret, and the files in it have their own guards.
+            // The members already know the name of a synced folder. Its files have their own guards.
             boolean isSecret = above.isGuarded() && !above.base().exists();
             if (edit != null || isSecret || (head != null && (!isSent || above.hold() == PathRow.Hold.HELD)))
                 return false;

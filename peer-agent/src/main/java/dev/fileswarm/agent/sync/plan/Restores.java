@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Notices that the folder or the table has been restored, so that a restore deletes and reverts nothing.
  *
  * <p>The folder's marker has a random <em>generation</em>. The table records the next one as pending before the marker gets it, and confirms
- * it with the next commit. Both count as its own, so a kill or a full disk between these steps is no restore. The marker changes before each
+ * it with the next commit. The table accepts both generations, so a kill or a full disk between these steps does not pass for a restore. The marker changes before each
  * commit of new bases, so a copy of the folder that lacks their files has another generation.
  *
  * <pre>

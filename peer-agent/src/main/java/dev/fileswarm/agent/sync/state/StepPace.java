@@ -52,7 +52,7 @@ final class StepPace {
     }
 
     /**
-     * Returns {@link Long#MAX_VALUE} if there is no work.
+     * Returns the delay of the next step, or {@link Long#MAX_VALUE} if the table has no work.
      *
      * @param hasVanished whether the event of a vanished path has yet to reach the table
      */
