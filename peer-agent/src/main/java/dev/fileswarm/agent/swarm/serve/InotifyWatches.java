@@ -98,9 +98,22 @@ final class InotifyWatches implements Closeable {
     private void report(WatchEvent.Kind<?> kind, Path path) throws IOException {
         if (kind.equals(StandardWatchEventKinds.ENTRY_DELETE)) cancelWithin(path);
         if (isLeftOut.test(path)) return;
-        if (kind.equals(StandardWatchEventKinds.ENTRY_CREATE) && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-            FolderScan.walk(path, isLeftOut, this::watch, (file, _) -> touched.accept(file));
-        touched.accept(path);
+        if (!kind.equals(StandardWatchEventKinds.ENTRY_CREATE) || !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            touched.accept(path);
+            return;
+        }
+        // A folder comes before its files, so that both ends of a rename are known at once.
+        FolderScan.walk(
+                path,
+                isLeftOut,
+                folder -> {
+                    try {
+                        watch(folder);
+                    } finally {
+                        touched.accept(folder);
+                    }
+                },
+                (file, _) -> touched.accept(file));
     }
 
     /** Returns empty for a folder that has already been deleted, or is unreadable anyway. */
