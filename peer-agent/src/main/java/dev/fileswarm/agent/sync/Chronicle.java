@@ -309,7 +309,7 @@ final class Chronicle implements AutoCloseable {
     }
 
     private boolean expectsManyFiles() {
-        return table.count(Obstacle.Reason.FETCHING) + table.count(PathTable.Index.DUE) >= MANY_FILES;
+        return table.count(Obstacle.OfPlan.FETCHING) + table.count(PathTable.Index.DUE) >= MANY_FILES;
     }
 
     /** The same for the files that a new table has adopted, and for many new ones once they have all arrived. */

@@ -28,15 +28,15 @@ public record FolderActions(PathTable table, Replica replica, Folder folder) {
 
     /** No event says that a program has closed a file. */
     public void probeFiles() {
-        table.waitingFor(Obstacle.Reason.UNFINISHED).forEach(folder::read);
-        Stream.of(Obstacle.Reason.OPEN, Obstacle.Reason.FILLING).forEach(replica::retry);
+        table.waitingFor(Obstacle.OfDisk.UNFINISHED).forEach(folder::read);
+        Stream.of(Obstacle.OfPlan.OPEN, Obstacle.OfPlan.FILLING).forEach(replica::retry);
     }
 
     /** No event says that a disk has room again, or that an ignore file was closed. */
     public void retry() {
-        Stream.of(Obstacle.Reason.NOT_WRITABLE, Obstacle.Reason.NO_ROOM).forEach(replica::retry);
+        Stream.of(Obstacle.OfPlan.NOT_WRITABLE, Obstacle.OfPlan.NO_ROOM).forEach(replica::retry);
         folder.forgetRules();
-        for (PathRow row : table.waitingFor(Obstacle.Reason.UNREADABLE).toList()) {
+        for (PathRow row : table.waitingFor(Obstacle.OfDisk.UNREADABLE).toList()) {
             if (row.disk().isFolder() || row.disk().identity().equals(Local.NO_IDENTITY))
                 replica.look(List.of(row.path()));
             else folder.read(row);
@@ -46,10 +46,10 @@ public record FolderActions(PathTable table, Replica replica, Folder folder) {
     /** Plans the paths again whose obstacles may end with time, or by an answer elsewhere. */
     public void routine() {
         Stream.of(
-                        Obstacle.Reason.NO_SOURCE,
-                        Obstacle.Reason.UNFINISHED,
-                        Obstacle.Reason.KEPT_BACK,
-                        Obstacle.Reason.LEFT_OVER)
+                        Obstacle.OfPlan.NO_SOURCE,
+                        Obstacle.OfDisk.UNFINISHED,
+                        Obstacle.OfDisk.KEPT_BACK,
+                        Obstacle.OfPlan.LEFT_OVER)
                 .forEach(replica::retry);
     }
 
@@ -68,10 +68,10 @@ public record FolderActions(PathTable table, Replica replica, Folder folder) {
                 state.hasUnsent(),
                 state.isNarrowing(),
                 count(
-                                Obstacle.Reason.UNFINISHED,
-                                Obstacle.Reason.OPEN,
-                                Obstacle.Reason.FILLING,
-                                Obstacle.Reason.NO_SOURCE)
+                                Obstacle.OfDisk.UNFINISHED,
+                                Obstacle.OfPlan.OPEN,
+                                Obstacle.OfPlan.FILLING,
+                                Obstacle.OfPlan.NO_SOURCE)
                         > 0);
     }
 }

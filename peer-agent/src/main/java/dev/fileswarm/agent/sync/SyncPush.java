@@ -47,7 +47,7 @@ record SyncPush(SyncParts parts, SyncDriver driver) {
         WatchStatus status = report.status();
         if (!Collections.disjoint(
                 report.waiting(),
-                List.of(Obstacle.Reason.HELD_DELETION, Obstacle.Reason.KEPT_BACK, Obstacle.Reason.WAS_IGNORED)))
+                List.of(Obstacle.OfPlan.HELD_DELETION, Obstacle.OfDisk.KEPT_BACK, Obstacle.OfPlan.WAS_IGNORED)))
             throw ErrorCode.UNSAFE_PUSH.exception(
                     status.subject() + " needs you: " + status.problem(),
                     new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));

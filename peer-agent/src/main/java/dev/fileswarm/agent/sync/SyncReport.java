@@ -137,23 +137,23 @@ record SyncReport(
     private static SyncReport ofPaths(Basis basis, PathTable table, boolean isPlanning, Task task) {
         boolean mayWrite = task.mayPublish() && basis.sync.role() == SyncRole.READER;
         WaitingPaths waiting = new WaitingPaths(basis.sync, table, mayWrite);
-        long wanted = table.count(Obstacle.Reason.FETCHING);
+        long wanted = table.count(Obstacle.OfPlan.FETCHING);
         boolean isPublishing =
-                isPlanning || table.count(Obstacle.Reason.UNREAD) + table.count(Obstacle.Reason.FILLING) > 0;
+                isPlanning || table.count(Obstacle.OfDisk.UNREAD) + table.count(Obstacle.OfPlan.FILLING) > 0;
         WatchStatus.State state = isPublishing || wanted > 0 ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT;
         if (waiting.problem() != null) state = waiting.needsUser() ? WatchStatus.State.HELD : WatchStatus.State.WAITING;
         boolean isBehind = !table.hasSelected()
                 || !Collections.disjoint(
-                        waiting.reasons(), List.of(Obstacle.Reason.HELD_INCOMING_DELETION, Obstacle.Reason.OPEN));
+                        waiting.reasons(), List.of(Obstacle.OfPlan.HELD_INCOMING_DELETION, Obstacle.OfPlan.OPEN));
         WatchStatus.Unshared unshared = new WatchStatus.Unshared(
                 deliveryOf(table, task.isAlone()),
-                table.waitingFor(Obstacle.Reason.FETCHING)
+                table.waitingFor(Obstacle.OfPlan.FETCHING)
                         .limit(MAX_NAMED_ARRIVALS)
                         .map(PathRow::path)
                         .toList(),
                 waiting.causes(),
-                table.count(Obstacle.Reason.HELD_DELETION),
-                table.count(Obstacle.Reason.HELD_INCOMING_DELETION),
+                table.count(Obstacle.OfPlan.HELD_DELETION),
+                table.count(Obstacle.OfPlan.HELD_INCOMING_DELETION),
                 table.state().published(),
                 table.state().selection(),
                 table.state().isNarrowing(),
@@ -168,7 +168,7 @@ record SyncReport(
     }
 
     private static WatchStatus.Delivery deliveryOf(PathTable table, boolean isAlone) {
-        if (table.count(Obstacle.Reason.STAYS_LOCAL) > 0) return WatchStatus.Delivery.LOCAL;
+        if (table.count(Obstacle.OfPlan.STAYS_LOCAL) > 0) return WatchStatus.Delivery.LOCAL;
         if (!table.state().hasUnsent()) return WatchStatus.Delivery.DONE;
         return isAlone ? WatchStatus.Delivery.ALONE : WatchStatus.Delivery.SENDING;
     }
@@ -228,7 +228,7 @@ record SyncReport(
     }
 
     boolean lacksSource() {
-        return waiting.contains(Obstacle.Reason.NO_SOURCE) || (problem != null && problem.is(ErrorCode.NO_SOURCE));
+        return waiting.contains(Obstacle.OfPlan.NO_SOURCE) || (problem != null && problem.is(ErrorCode.NO_SOURCE));
     }
 
     /** Identifies the kinds of trouble, so that each is told once. Empty if there is none. */

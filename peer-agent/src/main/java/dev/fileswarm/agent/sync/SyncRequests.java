@@ -21,7 +21,7 @@ record SyncRequests(SyncSession session, PathTable table, Replica replica, Chain
         session.look(List.of(RecentChanges.ALL));
         session.askForTag();
         rereadKeptBack();
-        if (rereadsEdits) replica.reread(Obstacle.Reason.STAYS_LOCAL);
+        if (rereadsEdits) replica.reread(Obstacle.OfPlan.STAYS_LOCAL);
     }
 
     /** Lets the paths go on that wait for one of these values of {@code --allow}. Returns the named paths at which no disk waits. */
@@ -33,7 +33,7 @@ record SyncRequests(SyncSession session, PathTable table, Replica replica, Chain
     }
 
     private void rereadKeptBack() {
-        Stream.of(Obstacle.Reason.KEPT_BACK, Obstacle.Reason.UNFINISHED).forEach(replica::reread);
+        Stream.of(Obstacle.OfDisk.KEPT_BACK, Obstacle.OfDisk.UNFINISHED).forEach(replica::reread);
     }
 
     static boolean allowsDeletions(List<String> allowed) {

@@ -277,7 +277,7 @@ final class SyncSession implements AutoCloseable {
     }
 
     void probeSources() throws IOException {
-        long lacking = table.count(Obstacle.Reason.NO_SOURCE);
+        long lacking = table.count(Obstacle.OfPlan.NO_SOURCE);
         if (lacking > 0 && lacking <= MAX_PROBED_PATHS) retryFetches();
     }
 
@@ -291,11 +291,11 @@ final class SyncSession implements AutoCloseable {
         replica.lookAtDisks();
         if (watch.noteMounts()) lookAtEvents(List.of());
         long waiting = local.count(
-                Obstacle.Reason.FETCHING,
-                Obstacle.Reason.NO_SOURCE,
-                Obstacle.Reason.NO_ROOM,
-                Obstacle.Reason.NOT_WRITABLE,
-                Obstacle.Reason.UNREADABLE);
+                Obstacle.OfPlan.FETCHING,
+                Obstacle.OfPlan.NO_SOURCE,
+                Obstacle.OfPlan.NO_ROOM,
+                Obstacle.OfPlan.NOT_WRITABLE,
+                Obstacle.OfDisk.UNREADABLE);
         if (waiting > MAX_PROBED_PATHS && !retries.isDue()) return;
         retries.begin();
         retryFetches();

@@ -11,7 +11,6 @@ import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,11 +26,11 @@ final class Teammates {
     private static final Logger log = LoggerFactory.getLogger(Teammates.class);
 
     /** A report names no path, since a file that waits here may be none of the others' business. */
-    private static final Map<Obstacle.Reason, String> WHY_BEHIND = new EnumMap<>(Map.of(
-            Obstacle.Reason.NO_SOURCE, "no machine that is online has some of the files",
-            Obstacle.Reason.NO_ROOM, "its disk has no room",
-            Obstacle.Reason.OPEN, "a file is open there",
-            Obstacle.Reason.UNFINISHED, "a file is being written there"));
+    private static final List<Map.Entry<Obstacle.Reason, String>> WHY_BEHIND = List.of(
+            Map.entry(Obstacle.OfDisk.UNFINISHED, "a file is being written there"),
+            Map.entry(Obstacle.OfPlan.NO_SOURCE, "no machine that is online has some of the files"),
+            Map.entry(Obstacle.OfPlan.NO_ROOM, "its disk has no room"),
+            Map.entry(Obstacle.OfPlan.OPEN, "a file is open there"));
 
     private final SyncClient tracker;
     private final PeerName self;
@@ -77,7 +76,7 @@ final class Teammates {
             state = SyncClient.State.STOPPED;
             reason = ErrorCode.describe(report.problem().code());
         } else if (!isCaughtUp && report.isIdle() && !report.waiting().isEmpty()) {
-            reason = WHY_BEHIND.entrySet().stream()
+            reason = WHY_BEHIND.stream()
                     .filter(cause -> report.waiting().contains(cause.getKey()))
                     .map(Map.Entry::getValue)
                     .findFirst()

@@ -20,7 +20,7 @@ import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,22 +37,22 @@ final class WaitingPaths {
     private static final int MAX_SORTED = 200;
 
     /** The kinds that end only if the user does something. */
-    private static final Set<Obstacle.Reason> NEEDING_USER = EnumSet.of(
-            Obstacle.Reason.HELD_DELETION,
-            Obstacle.Reason.HELD_INCOMING_DELETION,
-            Obstacle.Reason.IGNORED,
-            Obstacle.Reason.DISK_CHANGED,
-            Obstacle.Reason.KEPT_BACK,
-            Obstacle.Reason.WAS_IGNORED,
-            Obstacle.Reason.LINK_LEADS_OUTSIDE,
-            Obstacle.Reason.IMPOSSIBLE_NAME,
-            Obstacle.Reason.SPECIAL,
-            Obstacle.Reason.UNREADABLE,
-            Obstacle.Reason.NOT_WRITABLE,
-            Obstacle.Reason.IGNORED_FILES_IN_THE_WAY);
+    private static final List<Obstacle.Reason> NEEDING_USER = List.of(
+            Obstacle.OfDisk.IGNORED,
+            Obstacle.OfDisk.UNREADABLE,
+            Obstacle.OfDisk.DISK_CHANGED,
+            Obstacle.OfDisk.SPECIAL,
+            Obstacle.OfDisk.KEPT_BACK,
+            Obstacle.OfDisk.LINK_LEADS_OUTSIDE,
+            Obstacle.OfDisk.IMPOSSIBLE_NAME,
+            Obstacle.OfPlan.WAS_IGNORED,
+            Obstacle.OfPlan.HELD_DELETION,
+            Obstacle.OfPlan.HELD_INCOMING_DELETION,
+            Obstacle.OfPlan.NOT_WRITABLE,
+            Obstacle.OfPlan.IGNORED_FILES_IN_THE_WAY);
 
-    private static final Set<Obstacle.Reason> PASSING = EnumSet.of(
-            Obstacle.Reason.UNFINISHED, Obstacle.Reason.OPEN, Obstacle.Reason.NO_SOURCE, Obstacle.Reason.NO_ROOM);
+    private static final List<Obstacle.Reason> PASSING = List.of(
+            Obstacle.OfDisk.UNFINISHED, Obstacle.OfPlan.NO_SOURCE, Obstacle.OfPlan.NO_ROOM, Obstacle.OfPlan.OPEN);
 
     private static final String IGNORING = "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out";
     private static final String AFTER_CRASH = "after a crash, open and close it once";
@@ -64,13 +64,13 @@ final class WaitingPaths {
 
     private final SyncRecord sync;
     private final List<WatchStatus.Waiting> causes = new ArrayList<>();
-    private final Set<Obstacle.Reason> reasons = EnumSet.noneOf(Obstacle.Reason.class);
+    private final Set<Obstacle.Reason> reasons = new LinkedHashSet<>();
 
     /** @param mayWrite whether this machine is a reader that the owner has made a writer */
     WaitingPaths(SyncRecord sync, PathTable table, boolean mayWrite) {
         this.sync = sync;
         if (mayWrite) {
-            reasons.add(Obstacle.Reason.STAYS_LOCAL);
+            reasons.add(Obstacle.OfPlan.STAYS_LOCAL);
             add(
                     "your edits, although " + sync.artifact().owner() + " has made this machine a writer",
                     Advice.of("to send them from now on: ").command(sync.arguments("sync")));
@@ -104,7 +104,7 @@ final class WaitingPaths {
     }
 
     boolean needsUser() {
-        return reasons.contains(Obstacle.Reason.STAYS_LOCAL) || !Collections.disjoint(reasons, NEEDING_USER);
+        return reasons.contains(Obstacle.OfPlan.STAYS_LOCAL) || !Collections.disjoint(reasons, NEEDING_USER);
     }
 
     /** All causes in one sentence; null if no path waits. */
@@ -127,11 +127,11 @@ final class WaitingPaths {
     private void add(Obstacle.Reason reason, String detail, long count, List<String> paths) {
         // The paths of a deletion share one answer, so a few of them are enough.
         boolean isDeletion =
-                reason == Obstacle.Reason.HELD_DELETION || reason == Obstacle.Reason.HELD_INCOMING_DELETION;
+                reason == Obstacle.OfPlan.HELD_DELETION || reason == Obstacle.OfPlan.HELD_INCOMING_DELETION;
         String names = new PathList(count, paths).names(isDeletion ? 5 : PathList.MAX_NOTED);
         String detailed = detail.isEmpty() ? names : names + " (" + detail + ")";
         switch (reason) {
-            case HELD_DELETION ->
+            case Obstacle.OfPlan.HELD_DELETION ->
                 add(
                         "a deletion, because it would delete " + Count.of(count, "file") + " on every machine: "
                                 + names,
@@ -139,7 +139,7 @@ final class WaitingPaths {
                                 .command(sync.arguments("push") + " --allow deletion")
                                 .and("; to take it back: ")
                                 .command("get --history " + ShellWord.of(sync.path())));
-            case HELD_INCOMING_DELETION ->
+            case Obstacle.OfPlan.HELD_INCOMING_DELETION ->
                 add(
                         "a version that was pushed without a sync, because it would delete " + Count.of(count, "file")
                                 + " here: " + names,
@@ -147,42 +147,44 @@ final class WaitingPaths {
                                 .command("rollback " + ShellWord.of(sync.target()))
                                 .and("; to accept it: ")
                                 .command(sync.arguments("sync") + " --allow deletion"));
-            case DISK_CHANGED -> paths.forEach(point -> addDisk(point, Mounts.Change.valueOf(detail)));
-            case KEPT_BACK ->
+            case Obstacle.OfDisk.DISK_CHANGED -> paths.forEach(point -> addDisk(point, Mounts.Change.valueOf(detail)));
+            case Obstacle.OfDisk.KEPT_BACK ->
                 addAllowable(
                         names + describeFinding(detail), IGNORING + "; to publish it: ", allowanceFor(detail, paths));
-            case WAS_IGNORED ->
+            case Obstacle.OfPlan.WAS_IGNORED ->
                 addAllowable(
                         names + ", which the rules have left out so far, and no longer do",
                         IGNORING + "; to publish it: ",
                         Finding.Kind.EXCLUDED.word());
-            case LINK_LEADS_OUTSIDE ->
+            case Obstacle.OfDisk.LINK_LEADS_OUTSIDE ->
                 add(names + ", because a link must not lead outside the folder", Advice.of(IGNORING));
-            case SPECIAL -> add(names + ", because sockets, pipes and devices cannot be synced", Advice.of(IGNORING));
-            case IMPOSSIBLE_NAME -> add(detailed, Advice.of("rename such a path on the machine that has it"));
-            case IGNORED ->
+            case Obstacle.OfDisk.SPECIAL ->
+                add(names + ", because sockets, pipes and devices cannot be synced", Advice.of(IGNORING));
+            case Obstacle.OfDisk.IMPOSSIBLE_NAME ->
+                add(detailed, Advice.of("rename such a path on the machine that has it"));
+            case Obstacle.OfDisk.IGNORED ->
                 add(
                         names + ", which a .gitignore lists",
                         Advice.of("to leave out what such files list, now and later: ")
                                 .command(sync.arguments("sync") + " --gitignore")
                                 .and("; to sync it too: ")
                                 .command(sync.arguments("sync") + " --no-gitignore"));
-            case UNREADABLE -> {
+            case Obstacle.OfDisk.UNREADABLE -> {
                 if (detail.startsWith(Obstacles.UNUSABLE_RULES))
                     add(
                             names + ", because it " + detail,
                             Advice.of("its folder goes on when you have corrected or closed that file"));
                 else add(detailed + ", which cannot be read", Advice.of("make it readable for the agent's account"));
             }
-            case NOT_WRITABLE ->
+            case Obstacle.OfPlan.NOT_WRITABLE ->
                 add(
                         detailed + ", which cannot be changed here",
                         Advice.of("make its folder writable for the agent's account"));
-            case IGNORED_FILES_IN_THE_WAY ->
+            case Obstacle.OfPlan.IGNORED_FILES_IN_THE_WAY ->
                 add(
                         names + ", which is to become a file, but has files that are left out",
                         Advice.of("move those files elsewhere"));
-            case UNFINISHED -> {
+            case Obstacle.OfDisk.UNFINISHED -> {
                 if (detail.equals(WorkFiles.PENDING_LOG))
                     add(detailed, Advice.of("a database follows when it is closed; " + AFTER_CRASH));
                 else
@@ -191,16 +193,16 @@ final class WaitingPaths {
                             "a file follows when it is finished; to publish it as it is: ",
                             allowanceFor(Finding.Kind.INCOMPLETE.word(), paths));
             }
-            case OPEN -> {
+            case Obstacle.OfPlan.OPEN -> {
                 if (detail.isEmpty())
                     add(
                             names + ", which a program has open",
                             Advice.of("the newer version arrives when you close it; " + AFTER_CRASH));
                 else add(names + ", which a program may be writing (" + detail + ")", Advice.of(FileUsage.REMEDY));
             }
-            case NO_ROOM ->
+            case Obstacle.OfPlan.NO_ROOM ->
                 add(names + ", for which the disk has no room", Advice.of("it arrives when you have freed some space"));
-            case NO_SOURCE ->
+            case Obstacle.OfPlan.NO_SOURCE ->
                 add(
                         names + ", which no machine that is online has",
                         Advice.of("it arrives when " + (detail.isEmpty() ? "a member that has it" : detail)

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,9 +86,9 @@ class ReleasedSupplementTest {
             assertThat(table.list(PathTable.Index.DUE).map(PathRow::path)).contains("memo");
             assertThat(table.list(PathTable.Index.UNREAD).map(PathRow::path)).containsExactly("draft");
             assertThat(table.namesakesOf("Readme").map(PathRow::path)).containsExactly("README");
-            assertThat(table.get("dropped/notes.local").disk().isBlockedBy(Obstacle.Reason.IGNORED))
+            assertThat(table.get("dropped/notes.local").disk().isBlockedBy(Obstacle.OfDisk.IGNORED))
                     .isTrue();
-            assertThat(Stream.of(Obstacle.Reason.values())
+            assertThat(Obstacle.REASONS.stream()
                             .flatMap(reason -> table.waitingFor(reason).map(row -> row.path() + " " + reason)))
                     .contains(
                             "README IMPOSSIBLE_NAME",

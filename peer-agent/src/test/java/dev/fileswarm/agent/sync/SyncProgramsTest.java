@@ -88,7 +88,8 @@ class SyncProgramsTest extends SyncFixture {
                 "rm -r ../backup/.fileswarm-sync && cp -a ../backup/. .",
                 "cd .. && mv docs broken && mv backup docs",
                 "rm -r ../backup/.fileswarm-sync && cd .. && mv docs broken && mv backup docs",
-                "rm -r ./* && cp -a ../backup/* ."
+                "rm -r ./* && cp -a ../backup/* .",
+                "rsync -a --delete ../backup/* ."
             })
     void a_restore_deletes_and_reverts_nothing(String restore) throws Exception {
         // A paused agent writes nothing into the folder while it is copied.
@@ -97,9 +98,10 @@ class SyncProgramsTest extends SyncFixture {
         shell("rsync -a --exclude .fileswarm-sync.incoming . ../backup");
         agents.agent("anna").syncs().setPaused(path, false);
         save("ben", "a.txt", "the second");
+        save("ben", "scratch.txt", "the second too");
         save("ben", "sub/new.txt", "new");
-        Map<String, String> current =
-                Map.of("a.txt", "the second", "sub/b.txt", "bee", "sub/new.txt", "new", "scratch.txt", "untracked");
+        Map<String, String> current = Map.of(
+                "a.txt", "the second", "sub/b.txt", "bee", "sub/new.txt", "new", "scratch.txt", "the second too");
         awaitBoth(current);
         long version = statusOf("ben").version();
 

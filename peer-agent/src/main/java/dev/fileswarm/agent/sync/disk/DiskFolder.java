@@ -143,7 +143,7 @@ public final class DiskFolder implements Folder {
             FileStatus status = statusOf(row.path());
             if (row.isTracked() && rules.isReserved(row.path()))
                 return Local.blocked(
-                        Obstacle.Reason.IMPOSSIBLE_NAME.with("the name is reserved"),
+                        Obstacle.OfDisk.IMPOSSIBLE_NAME.with("the name is reserved"),
                         /* isFolder= */ false,
                         Local.NO_IDENTITY);
             return status == null ? examineMissing(row) : examine(row, status);
@@ -164,7 +164,7 @@ public final class DiskFolder implements Folder {
         boolean isUndecoded = TreePaths.name(path).indexOf(UNDECODED) >= 0
                 && list(TreePaths.parent(path)).contains(TreePaths.name(path));
         return isUndecoded
-                ? Local.blocked(Obstacle.Reason.IMPOSSIBLE_NAME.with("its name is not UTF-8"), false, Local.NO_IDENTITY)
+                ? Local.blocked(Obstacle.OfDisk.IMPOSSIBLE_NAME.with("its name is not UTF-8"), false, Local.NO_IDENTITY)
                 : Local.ABSENT;
     }
 
@@ -173,11 +173,11 @@ public final class DiskFolder implements Folder {
         boolean isFolder = status.kind() == FileStatus.Kind.FOLDER;
         Optional<LeftOutReason> leftOut = row.isTracked() ? Optional.empty() : reasonToLeaveOut(row.path(), status);
         if (leftOut.isPresent()) {
-            if (!known.isBlockedBy(Obstacle.Reason.IGNORED) && !row.isGuarded())
+            if (!known.isBlockedBy(Obstacle.OfDisk.IGNORED) && !row.isGuarded())
                 parts.owner.leftOut(row.path(), leftOut.get());
             boolean isListed = leftOut.get() == LeftOutReason.IGNORED || leftOut.get() == LeftOutReason.GITIGNORED;
             return known.ignored(
-                    isListed ? Obstacle.LISTED : Obstacle.Reason.IGNORED.alone(), isFolder, status.identity());
+                    isListed ? Obstacle.LISTED : Obstacle.OfDisk.IGNORED.alone(), isFolder, status.identity());
         }
         if (!row.isTracked() && rules.awaitsAnswer(row.path(), isFolder))
             return known.ignored(Obstacle.UNANSWERED, isFolder, status.identity());
@@ -186,14 +186,14 @@ public final class DiskFolder implements Folder {
         if (obstacle.isPresent()) return Local.blocked(obstacle.get(), isFolder, status.identity());
         return switch (status.kind()) {
             case FOLDER -> Local.of(PathEntry.FOLDER, status.identity());
-            case SPECIAL -> Local.blocked(Obstacle.Reason.SPECIAL.alone(), false, Local.NO_IDENTITY);
+            case SPECIAL -> Local.blocked(Obstacle.OfDisk.SPECIAL.alone(), false, Local.NO_IDENTITY);
             case LINK -> examineLink(row, status);
             case FILE -> {
                 // An unfinished file is probed instead, so that each line of a log does not change the table.
                 boolean isJudged = known.entry() instanceof PathEntry.File
-                        || known.isBlockedBy(Obstacle.Reason.KEPT_BACK)
-                        || known.isBlockedBy(Obstacle.Reason.UNREADABLE);
-                boolean isKnown = known.isBlockedBy(Obstacle.Reason.UNFINISHED)
+                        || known.isBlockedBy(Obstacle.OfDisk.KEPT_BACK)
+                        || known.isBlockedBy(Obstacle.OfDisk.UNREADABLE);
+                boolean isKnown = known.isBlockedBy(Obstacle.OfDisk.UNFINISHED)
                         || (isJudged && known.identity().equals(status.identity()));
                 if (isKnown) yield known;
                 yield known.entry() instanceof PathEntry.File file && isOnlyRenumbered(row, status)
@@ -233,7 +233,7 @@ public final class DiskFolder implements Folder {
                 PathNames.current().problemWith(String.valueOf(locate(path).getFileName()));
         if (!TreePaths.isWithinLimits(path)) problem = Optional.of("its path is too long or too deep");
         if (problem.isEmpty()) problem = findRival(path).map(DiskFolder::describeNamesake);
-        return problem.map(Obstacle.Reason.IMPOSSIBLE_NAME::with);
+        return problem.map(Obstacle.OfDisk.IMPOSSIBLE_NAME::with);
     }
 
     /** The namesake in the same folder that has the name already, or is about to get it. A rename may have changed only the case. */
@@ -241,7 +241,7 @@ public final class DiskFolder implements Folder {
         String parent = TreePaths.parent(path);
         for (PathRow other : table.namesakesOf(path).toList()) {
             boolean isRival = other.disk().exists()
-                    ? !other.disk().isBlockedBy(Obstacle.Reason.IMPOSSIBLE_NAME)
+                    ? !other.disk().isBlockedBy(Obstacle.OfDisk.IMPOSSIBLE_NAME)
                             && list(parent).contains(TreePaths.name(other.path()))
                     : other.wanted() != null;
             if (isRival && TreePaths.parent(other.path()).equals(parent)) return Optional.of(other);
@@ -271,10 +271,10 @@ public final class DiskFolder implements Folder {
         PathEntry.Link link = new PathEntry.Link(target);
         if (target.indexOf(UNDECODED) >= 0)
             return Local.blocked(
-                    Obstacle.Reason.IMPOSSIBLE_NAME.with("its target is not UTF-8"), false, status.identity());
+                    Obstacle.OfDisk.IMPOSSIBLE_NAME.with("its target is not UTF-8"), false, status.identity());
         return row.base().revision().has(link) || Obstacles.staysInside(row.path(), target)
                 ? Local.of(link, status.identity())
-                : Local.blocked(Obstacle.Reason.LINK_LEADS_OUTSIDE.alone(), false, status.identity());
+                : Local.blocked(Obstacle.OfDisk.LINK_LEADS_OUTSIDE.alone(), false, status.identity());
     }
 
     @Override
@@ -316,15 +316,15 @@ public final class DiskFolder implements Folder {
     Optional<Obstacle> obstacleToPlacing(String path, @Nullable PathEntry next) throws IOException {
         if (next == null) return Optional.empty();
         if (next instanceof PathEntry.Link link && !Obstacles.staysInside(path, link.target()))
-            return Optional.of(Obstacle.Reason.LINK_LEADS_OUTSIDE.alone());
+            return Optional.of(Obstacle.OfDisk.LINK_LEADS_OUTSIDE.alone());
         if (rules.isReserved(path) || !TreePaths.isWithinLimits(path))
-            return Optional.of(Obstacle.Reason.IMPOSSIBLE_NAME.with("the name is reserved, or too deep"));
+            return Optional.of(Obstacle.OfDisk.IMPOSSIBLE_NAME.with("the name is reserved, or too deep"));
         Optional<PathRow> namesake = table.namesakesOf(path)
                 .filter(other -> other.disk().exists() && other.head().exists())
                 .findFirst();
         boolean collides = namesake.isPresent() && statusOf(path) == null && FileStatus.ifExists(locate(path)) != null;
         return namesake.filter(_ -> collides)
-                .map(other -> Obstacle.Reason.IMPOSSIBLE_NAME.with(describeNamesake(other)));
+                .map(other -> Obstacle.OfDisk.IMPOSSIBLE_NAME.with(describeNamesake(other)));
     }
 
     /**
@@ -383,11 +383,11 @@ public final class DiskFolder implements Folder {
             if (!isInRealFolder(from.path(), folders)
                     || !isInRealFolder(to, folders)
                     || !isAsKnown(statusOf(from.path()), from)) return new Outcome.Stale();
-            if (rules.isReserved(to)) return new Outcome.Failed(Obstacle.Reason.IMPOSSIBLE_NAME.alone());
-            if (WorkFiles.holdsPath(source)) return new Outcome.Failed(Obstacle.Reason.OPEN.alone());
+            if (rules.isReserved(to)) return new Outcome.Failed(Obstacle.OfDisk.IMPOSSIBLE_NAME.alone());
+            if (WorkFiles.holdsPath(source)) return new Outcome.Failed(Obstacle.OfPlan.OPEN.alone());
             // Between two disks, a move would be a copy.
             if (!FileInspector.current().isSameDisk(source.resolveSibling(""), target.resolveSibling("")))
-                return new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.with("it lies on another disk"));
+                return new Outcome.Failed(Obstacle.OfPlan.NOT_WRITABLE.with("it lies on another disk"));
             // Where the disk takes both names for one, the source itself has the target's name.
             boolean isRespelling = TreePaths.folded(from.path()).equals(TreePaths.folded(to))
                     && Files.exists(target, LinkOption.NOFOLLOW_LINKS)
@@ -397,7 +397,7 @@ public final class DiskFolder implements Folder {
             else Disk.current().renameToFreeName(source, target);
             StepProbe.step(target);
             if (isRespelling && !list(TreePaths.parent(to)).contains(TreePaths.name(to)))
-                return new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.with("the disk keeps the former spelling"));
+                return new Outcome.Failed(Obstacle.OfPlan.NOT_WRITABLE.with("the disk keeps the former spelling"));
             rules.forget();
             Stream.of(source, target)
                     .map(path -> path.resolveSibling(""))

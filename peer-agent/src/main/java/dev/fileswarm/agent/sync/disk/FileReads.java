@@ -292,7 +292,7 @@ public final class FileReads implements AutoCloseable {
             unfinished = Optional.of(WorkFiles.PENDING_LOG);
         if (unfinished.isPresent())
             return blocked(
-                    Obstacle.Reason.UNFINISHED.with(unfinished.get()),
+                    Obstacle.OfDisk.UNFINISHED.with(unfinished.get()),
                     row.disk().identity());
         if (isLarge(identity) && lane.equals(small)) return Local.unread(identity);
         TimestampGuard guard = new TimestampGuard();
@@ -301,7 +301,7 @@ public final class FileReads implements AutoCloseable {
 
         ContentId content = hash(job, identity);
         if (content == null || !FileIdentity.of(file, LinkOption.NOFOLLOW_LINKS).equals(identity))
-            return blocked(Obstacle.Reason.UNFINISHED.with(CHANGING), identity);
+            return blocked(Obstacle.OfDisk.UNFINISHED.with(CHANGING), identity);
         boolean isExecutable = disks.keptAt(row.path(), status).modes()
                 ? status.isExecutable()
                 : (row.base().exists() ? row.base().entry() : row.head().entry()) instanceof PathEntry.File known

@@ -42,7 +42,7 @@ public final class FolderAudit {
 
     private void compare(PathRow row) throws IOException {
         FileStatus found = FileStatus.find(locate(row.path())).orElse(null);
-        if (found != null && row.disk().isBlockedBy(Obstacle.Reason.IGNORED)) return;
+        if (found != null && row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED)) return;
         if (!DiskFolder.isAsKnown(found, row)) changed.add(row.path());
         else if (row.disk().isOpenFolder()) findNewPaths(row.path());
     }

@@ -20,13 +20,13 @@ public final class Obstacles {
     private Obstacles() {}
 
     static Obstacle unreadable(IOException failure) {
-        return Obstacle.Reason.UNREADABLE.with(causeOf(failure));
+        return Obstacle.OfDisk.UNREADABLE.with(causeOf(failure));
     }
 
     static Obstacle notWritable(IOException failure) {
         return isFullDisk(failure)
-                ? Obstacle.Reason.NO_ROOM.alone()
-                : Obstacle.Reason.NOT_WRITABLE.with(causeOf(failure));
+                ? Obstacle.OfPlan.NO_ROOM.alone()
+                : Obstacle.OfPlan.NOT_WRITABLE.with(causeOf(failure));
     }
 
     public static boolean isFullDisk(IOException failure) {

@@ -103,6 +103,6 @@ public final class PathReview {
         allowances.rememberPush(root, artifact, review);
         return review.findings().stream()
                 .findFirst()
-                .map(finding -> Obstacle.Reason.KEPT_BACK.with(finding.kind().word()));
+                .map(finding -> Obstacle.OfDisk.KEPT_BACK.with(finding.kind().word()));
     }
 }

@@ -165,7 +165,7 @@ final class Placer {
                 && found != null
                 && found.kind() == FileStatus.Kind.FILE
                 && (WorkFiles.holdsPath(job.location) || inUse.contains(job.row.path(), job.location)))
-            obstacle = Optional.of(Obstacle.Reason.OPEN.with(inUse.problem().orElse("")));
+            obstacle = Optional.of(Obstacle.OfPlan.OPEN.with(inUse.problem().orElse("")));
         if (obstacle.isPresent()) job.refusal = new Folder.Outcome.Failed(obstacle.get());
         else if (!DiskFolder.isAsKnown(found, job.row)) job.refusal = new Folder.Outcome.Stale();
         else if (found != null) modes.add(job.row.path(), found);
@@ -251,7 +251,7 @@ final class Placer {
             if (!Displacement.deleteIfAbandoned(job.location)) {
                 job.refusal = disk.hasUnknownNames(job.row.path())
                         ? new Folder.Outcome.Stale()
-                        : new Folder.Outcome.Failed(Obstacle.Reason.LEFT_OVER.alone());
+                        : new Folder.Outcome.Failed(Obstacle.OfPlan.LEFT_OVER.alone());
                 return;
             }
         }

@@ -129,7 +129,7 @@ final class Incoming implements Tag.Reader {
 
     /** A colleague's file makes the path tracked. The ignored file there must not be published as a conflict copy. */
     private static PathRow guardedIfIgnored(PathRow row) {
-        if (row.disk().isBlockedBy(Obstacle.Reason.IGNORED) && row.isTracked())
+        if (row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED) && row.isTracked())
             return row.with(Local.UNSEEN).guarded(true);
         return row.isGuarded() && row.disk().exists() && !row.isTracked() ? row.with(Local.UNSEEN) : row;
     }

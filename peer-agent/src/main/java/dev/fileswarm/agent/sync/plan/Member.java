@@ -21,16 +21,4 @@ public record Member(
         Sources sources,
         Deletions.Limits limits,
         InstantSource time,
-        Predicate<String> isFilling) {
-    /** A member whose new folders are complete at once. */
-    Member(
-            String name,
-            PathTable table,
-            Folder folder,
-            Tag tag,
-            Sources sources,
-            Deletions.Limits limits,
-            InstantSource time) {
-        this(name, table, folder, tag, sources, limits, time, _ -> false);
-    }
-}
+        Predicate<String> isFilling) {}

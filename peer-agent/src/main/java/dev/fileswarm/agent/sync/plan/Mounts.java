@@ -54,7 +54,7 @@ public record Mounts(PathTable table, Folder folder) {
 
     /** Returns what was found at a path, or an obstacle if that is a mount point which has changed. */
     Local judge(PathRow row, Local found) {
-        if (found.isBlockedBy(Obstacle.Reason.IGNORED) || found.isBlockedBy(Obstacle.Reason.UNREADABLE)) return found;
+        if (found.isBlockedBy(Obstacle.OfDisk.IGNORED) || found.isBlockedBy(Obstacle.OfDisk.UNREADABLE)) return found;
         String known = disks().get(row.path());
         String disk = found.exists() ? folder.diskAt(row.path(), found.isFolder()) : null;
         if (Objects.equals(known, disk)) return found;
@@ -67,7 +67,7 @@ public record Mounts(PathTable table, Folder folder) {
         }
         Change change = known == null ? Change.CAME : disk == null ? Change.WENT : Change.REPLACED;
         return Local.blocked(
-                Obstacle.Reason.DISK_CHANGED.with(change.name()),
+                Obstacle.OfDisk.DISK_CHANGED.with(change.name()),
                 found.isFolder() || row.base().revision().isFolder(),
                 Local.NO_IDENTITY);
     }
@@ -89,7 +89,7 @@ public record Mounts(PathTable table, Folder folder) {
     }
 
     boolean hides(String path) {
-        return table.above(path).stream().anyMatch(above -> above.disk().isBlockedBy(Obstacle.Reason.DISK_CHANGED));
+        return table.above(path).stream().anyMatch(above -> above.disk().isBlockedBy(Obstacle.OfDisk.DISK_CHANGED));
     }
 
     boolean hasPointBelow(String path) {
@@ -101,7 +101,7 @@ public record Mounts(PathTable table, Folder folder) {
         Set<String> points = new TreeSet<>(TreePaths::compare);
         points.addAll(folder.mountPoints());
         points.addAll(disks().keySet());
-        table.waitingFor(Obstacle.Reason.DISK_CHANGED).forEach(row -> points.add(row.path()));
+        table.waitingFor(Obstacle.OfDisk.DISK_CHANGED).forEach(row -> points.add(row.path()));
         disks().forEach((point, disk) -> {
             // A mount moves with a folder above it.
             if (folder.examine(table.get(point)).exists()) return;

@@ -182,7 +182,7 @@ final class Moves {
             // A guard would go if an outdated row agreed with the head.
             PathRow target = table.get(move.apply(row.path()));
             table.put(
-                    target.with(disk.isBlockedBy(Obstacle.Reason.IGNORED) || target.isGuarded() ? Local.UNSEEN : disk));
+                    target.with(disk.isBlockedBy(Obstacle.OfDisk.IGNORED) || target.isGuarded() ? Local.UNSEEN : disk));
         }
         return outcome;
     }
@@ -208,9 +208,9 @@ final class Moves {
         folder.forgetRules(); // the event for a line may be late
         List<PathRow> targets = table.subtree(move.from).stream()
                 .filter(row ->
-                        row.disk().isBlockedBy(Obstacle.Reason.IGNORED) || row.isGuarded() || scanner.mayBeListed(row))
+                        row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED) || row.isGuarded() || scanner.mayBeListed(row))
                 .map(row -> table.get(move.apply(row.path())))
-                .filter(target -> !target.isGuarded() && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED))
+                .filter(target -> !target.isGuarded() && !target.disk().isBlockedBy(Obstacle.OfDisk.IGNORED))
                 .filter(mayExist)
                 .toList();
         targets.forEach(target -> table.put(target.guarded(true)));
@@ -242,9 +242,9 @@ final class Moves {
         if (isNameTaken) renamed.add(move.from);
         for (PathRow row : table.subtree(move.from)) {
             PathRow target = table.get(move.apply(row.path()));
-            boolean isIgnored = row.disk().isBlockedBy(Obstacle.Reason.IGNORED);
+            boolean isIgnored = row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED);
             boolean isGuardMoved =
-                    (row.isGuarded() || isIgnored) && !target.disk().isBlockedBy(Obstacle.Reason.IGNORED);
+                    (row.isGuarded() || isIgnored) && !target.disk().isBlockedBy(Obstacle.OfDisk.IGNORED);
             // What has taken the name was examined as a synced path, to which neither the patterns nor the review
             // apply.
             Local left = row.disk().exists() && !isIgnored ? Local.UNSEEN : row.disk();

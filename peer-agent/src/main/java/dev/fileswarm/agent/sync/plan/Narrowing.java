@@ -65,7 +65,7 @@ record Narrowing(PathTable table, Folder folder) {
         for (PathRow row : rows) {
             if (outcomes.next() instanceof Folder.Outcome.Done) {
                 table.put(row.with(Base.NONE).with(Local.ABSENT));
-                table.park(row.path(), Obstacle.Reason.UNSELECTED.alone());
+                table.park(row.path(), Obstacle.OfPlan.UNSELECTED.alone());
             } else {
                 table.put(row.with(Local.UNSEEN));
             }

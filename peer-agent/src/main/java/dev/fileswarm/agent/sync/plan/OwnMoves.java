@@ -81,7 +81,7 @@ record OwnMoves(PathTable table, Folder folder) {
 
     /** Recognises the rename of a folder among the paths of some events, without a look at all its files. It changes no row. */
     Optional<Move> findRenamedFolder(Collection<String> paths) {
-        if (table.count(PathTable.Index.DISPLACED) + table.count(Obstacle.Reason.DISK_CHANGED) > 0)
+        if (table.count(PathTable.Index.DISPLACED) + table.count(Obstacle.OfDisk.DISK_CHANGED) > 0)
             return Optional.empty();
         return paths.stream()
                 .map(table::get)
@@ -105,7 +105,7 @@ record OwnMoves(PathTable table, Folder folder) {
     private boolean isAtTarget(PathRow row, Move move) {
         PathRow target = PathRow.empty(move.apply(row.path()));
         Local found = folder.examine(target);
-        return (found.isOpenFolder() || found.isBlockedBy(Obstacle.Reason.UNREAD))
+        return (found.isOpenFolder() || found.isBlockedBy(Obstacle.OfDisk.UNREAD))
                 && Moves.isSameFile(row, target.with(found));
     }
 

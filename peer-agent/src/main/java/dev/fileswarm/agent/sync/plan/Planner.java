@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync.plan;
 
 import dev.fileswarm.agent.sync.table.Local;
+import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.protocol.chain.PathEntry;
 import org.jspecify.annotations.NullMarked;
@@ -41,10 +42,10 @@ final class Planner {
         PathEntry head = row.head().entry();
         if (disk.obstacle() != null)
             return switch (disk.obstacle().reason()) {
-                case IGNORED ->
+                case Obstacle.OfDisk.IGNORED ->
                     row.isSettled() ? Step.NONE : row.isTracked() && !disk.isListed() ? Step.LOOK : Step.WAIT;
-                case UNSEEN -> Step.LOOK;
-                case UNREAD -> Step.READ;
+                case Obstacle.OfDisk.UNSEEN -> Step.LOOK;
+                case Obstacle.OfDisk.UNREAD -> Step.READ;
                 default -> Step.WAIT;
             };
         if (disk.has(head)) return Step.NONE;

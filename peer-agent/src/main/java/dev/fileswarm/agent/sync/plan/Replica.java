@@ -12,7 +12,6 @@ import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -59,7 +58,10 @@ public final class Replica {
 
     private Role role;
     private boolean isScanned;
-    private boolean hasBegun;
+
+    /** False while the changed files have to be hashed first: after a start, and at the sign of a restore. */
+    private boolean mayPlan;
+
     private boolean hasOnlyRead;
     private boolean isBehind = true;
 
@@ -81,7 +83,7 @@ public final class Replica {
     /** Examines paths that may have changed. Both ends of a move have to come before the next step. */
     public void look(Collection<String> paths) {
         if (!isScanned || paths.isEmpty()) return;
-        if (renamed == null && hasBegun && role == Role.WRITER)
+        if (renamed == null && mayPlan && role == Role.WRITER)
             renamed = new OwnMoves(table, member.folder())
                     .findRenamedFolder(paths)
                     .orElse(null);
@@ -91,8 +93,8 @@ public final class Replica {
 
     private void lookNow(Collection<String> paths) {
         scanner.look(paths);
-        restores.inspect(paths.stream().map(table::get));
-        unreadAtStart().forEach(member.folder()::read);
+        if (restores.inspect(paths.stream().map(table::get))) mayPlan = false;
+        awaitedFiles().forEach(member.folder()::read);
     }
 
     /** Examines the mount points, as each step does. Call it from time to time, since no event says that a disk has come or gone. */
@@ -107,7 +109,7 @@ public final class Replica {
      */
     public boolean acceptDisk(String point, boolean deletesMissing) {
         lookAtDisks();
-        if (!table.get(point).disk().isBlockedBy(Obstacle.Reason.DISK_CHANGED)) return false;
+        if (!table.get(point).disk().isBlockedBy(Obstacle.OfDisk.DISK_CHANGED)) return false;
         if (!deletesMissing) restores.doubt(point, /* isRestored= */ true);
         mounts.accept(point);
         scanner.look(point, /* isDeep= */ true);
@@ -115,7 +117,7 @@ public final class Replica {
             table.below(point)
                     .filter(row -> row.base().exists() && !row.disk().exists())
                     .forEach(row -> table.put(row.with(PathRow.Hold.CONFIRMED)));
-        unreadAtStart().forEach(member.folder()::read);
+        awaitedFiles().forEach(member.folder()::read);
         table.commit(/* isDurable= */ true);
         return true;
     }
@@ -153,9 +155,9 @@ public final class Replica {
 
     public void become(Role next) {
         if (next == role) return;
-        if (role == Role.READER) retry(Obstacle.Reason.UNSELECTED); // a writer removes the entries that its lines name
+        if (role == Role.READER) retry(Obstacle.OfPlan.UNSELECTED); // a writer removes the entries that its lines name
         role = next;
-        Stream.of(Obstacle.Reason.UNPUBLISHED, Obstacle.Reason.STAYS_LOCAL, Obstacle.Reason.NO_SOURCE)
+        Stream.of(Obstacle.OfPlan.UNPUBLISHED, Obstacle.OfPlan.STAYS_LOCAL, Obstacle.OfPlan.NO_SOURCE)
                 .forEach(this::retry);
     }
 
@@ -176,7 +178,7 @@ public final class Replica {
                         table.put(table.get(row.path()).with(Base.NONE));
                 });
         table.update(state -> state.selecting(next, /* narrows= */ next.hasPatterns() && table.countFiles() > 0));
-        retry(Obstacle.Reason.UNSELECTED);
+        retry(Obstacle.OfPlan.UNSELECTED);
         table.below("")
                 .filter(row -> row.waiting() != null && !table.selects(row))
                 .forEach(row -> table.makeDue(row.path()));
@@ -189,7 +191,7 @@ public final class Replica {
      */
     public void narrow(ChainPosition.Parent kept) throws IOException, InterruptedException {
         lookAtDisks();
-        if (table.count(Obstacle.Reason.DISK_CHANGED) > 0) return;
+        if (table.count(Obstacle.OfDisk.DISK_CHANGED) > 0) return;
         if (!table.state().isNarrowing() || hasWork() || !restores.isIntact() || !table.knows(Annex.Mark.of(kept)))
             return;
         delivered(kept);
@@ -205,11 +207,11 @@ public final class Replica {
                 && !hasWork()
                 && isKnownIntact()
                 && Stream.of(
-                                Obstacle.Reason.STAYS_LOCAL,
-                                Obstacle.Reason.HELD_DELETION,
-                                Obstacle.Reason.UNPUBLISHED,
-                                Obstacle.Reason.DISK_CHANGED,
-                                Obstacle.Reason.UNREADABLE)
+                                Obstacle.OfPlan.STAYS_LOCAL,
+                                Obstacle.OfPlan.HELD_DELETION,
+                                Obstacle.OfPlan.UNPUBLISHED,
+                                Obstacle.OfDisk.DISK_CHANGED,
+                                Obstacle.OfDisk.UNREADABLE)
                         .allMatch(reason -> table.count(reason) == 0);
     }
 
@@ -222,7 +224,7 @@ public final class Replica {
     /** Fetches the files at and below a path again whose deletion on this machine is held. Returns how many there are. */
     public long takeBackDeletions(String path) {
         long before = table.count(PathTable.Index.HELD);
-        table.waitingFor(Obstacle.Reason.HELD_DELETION)
+        table.waitingFor(Obstacle.OfPlan.HELD_DELETION)
                 .filter(row -> TreePaths.isWithin(row.path(), path))
                 .forEach(row -> table.put(row.with(Base.NONE).with(PathRow.Hold.NONE)));
         table.commit(/* isDurable= */ true);
@@ -231,15 +233,15 @@ public final class Replica {
 
     /** Lets the files be published that were ignored once. */
     public void confirmFormerlyIgnored() {
-        table.waitingFor(Obstacle.Reason.WAS_IGNORED).forEach(row -> table.put(row.guarded(false)));
+        table.waitingFor(Obstacle.OfPlan.WAS_IGNORED).forEach(row -> table.put(row.guarded(false)));
     }
 
     /** Whether a step would do something. Paths may still wait for a file to be hashed or fetched. */
     public boolean hasWork() {
         if (!isScanned || renamed != null) return true;
-        return hasBegun
+        return mayPlan
                 ? isBehind || table.count(PathTable.Index.DUE) > 0
-                : unreadAtStart().noneMatch(_ -> true);
+                : awaitedFiles().noneMatch(_ -> true);
     }
 
     /** Whether the table has the tag's version, as far as this machine has heard. */
@@ -256,8 +258,8 @@ public final class Replica {
             scanAll();
             return;
         }
-        hasBegun |= unreadAtStart().findAny().isEmpty();
-        if (!hasBegun) return;
+        mayPlan |= awaitedFiles().findAny().isEmpty();
+        if (!mayPlan) return;
 
         Map<String, String> disks = table.state().folder().disks();
         if (isBehind) member.tag().read(table, new Incoming(member));
@@ -294,17 +296,17 @@ public final class Replica {
     private void scanAll() throws IOException {
         scanner.lookAtAll();
         mounts.knowAll();
-        restores.inspect(table.list(PathTable.Index.UNREAD));
-        if (!hasBegun) {
-            Arrays.stream(Obstacle.Reason.values()).forEach(this::retry);
-            unreadAtStart().forEach(member.folder()::read);
+        if (restores.inspect(table.list(PathTable.Index.UNREAD))) mayPlan = false;
+        if (!mayPlan) {
+            Obstacle.REASONS.forEach(this::retry);
+            awaitedFiles().forEach(member.folder()::read);
         }
         isScanned = true;
     }
 
-    /** The last run may have placed these files without recording it. They have to meet the version that they are from. */
-    private Stream<PathRow> unreadAtStart() {
-        return hasBegun ? Stream.empty() : table.list(PathTable.Index.UNREAD);
+    /** The last run may have placed these files without recording it, and they have to meet their version. Or they may show a restore. */
+    private Stream<PathRow> awaitedFiles() {
+        return mayPlan ? Stream.empty() : table.list(PathTable.Index.UNREAD);
     }
 
     /** Makes all earlier copies of the table recognisable. Call it when the folder comes to rest after a change. */

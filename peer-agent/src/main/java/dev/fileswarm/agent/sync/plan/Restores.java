@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * evidence                                   missing file    differing file
  * another generation; all files are new      fetched again   fetched again if it is outdated, and otherwise a conflict
  * any other change of the marker; its loss;  fetched again   an edit if it is newer than its base and not outdated,
- * files overwritten by their own copies                      and otherwise as above
+ * files overwritten by their own copies;                     and otherwise as above
+ * several files set back to earlier entries
  * </pre>
  */
 @NullMarked
@@ -57,6 +58,8 @@ public final class Restores {
     private Instant watchfulUntil = Instant.MIN;
     private Instant rewrittenUntil = Instant.MIN;
     private Instant backdatedUntil = Instant.MIN;
+    private Instant setBackUntil = Instant.MIN;
+    private String lastSetBack = "";
     private PathList.@Nullable Builder missing;
 
     Restores(Member member) {
@@ -108,16 +111,21 @@ public final class Restores {
 
     /** Puts the bases below a folder in doubt. */
     void doubt(String path, boolean isRestored) {
-        boolean isSevere = isRestored
-                || (table.state().folder().isRestored()
-                        && table.below("").anyMatch(row -> row.base().isDoubted()));
-        table.update(state -> state.with(state.folder().restored(isSevere)));
+        chooseRule(isRestored);
         table.below(path).forEach(row -> {
             if (row.base().exists())
                 table.put(row.with(doubted(row.base(), isRestored)).with(Local.UNSEEN));
             else if (row.disk().entry() != null) table.put(row.with(Local.UNSEEN));
             table.commitIfLarge();
         });
+    }
+
+    /** The first rule stays while any base is still in doubt by it. */
+    private void chooseRule(boolean isRestored) {
+        boolean isSevere = isRestored
+                || (table.state().folder().isRestored()
+                        && table.below("").anyMatch(row -> row.base().isDoubted()));
+        table.update(state -> state.with(state.folder().restored(isSevere)));
     }
 
     /** A restored table does not know any more which entries the others have. */
@@ -162,17 +170,21 @@ public final class Restores {
     /**
      * Looks for a restore that has left the marker alone. Call this with the rows that a look has changed, before they are hashed. An editor
      * makes new files too, so the sign of a copy is a file that has been written again with its former size and time.
+     *
+     * @return whether a file has an earlier time than its base. It may be part of a restore, so nothing should be published before it is hashed
      */
-    void inspect(Stream<PathRow> rows) {
+    boolean inspect(Stream<PathRow> rows) {
         Instant now = member.time().instant();
         List<PathRow> rewritten = new ArrayList<>();
+        boolean hasBackdated = false;
         for (PathRow row : (Iterable<PathRow>) rows.filter(Restores::hasChanged)::iterator) {
             FileIdentity former = row.base().identity();
             FileIdentity found = row.disk().identity();
+            boolean isBackdated = !isNewer(row) && !hasTimeOf(found, former);
+            hasBackdated |= isBackdated;
             if (!folder.keepsFileNumbers(row.path())) continue;
             if (found.sizeBytes() == former.sizeBytes() && hasTimeOf(found, former)) rewritten.add(row);
-            if (found.inode() == former.inode() && !isNewer(row) && !hasTimeOf(found, former))
-                backdatedUntil = now.plus(PATIENCE);
+            if (found.inode() == former.inode() && isBackdated) backdatedUntil = now.plus(PATIENCE);
         }
         if (!rewritten.isEmpty()) rewrittenUntil = now.plus(PATIENCE);
         if (!rewritten.isEmpty() && areAllFilesNew() && rewritten.stream().anyMatch(this::isCopy))
@@ -181,10 +193,11 @@ public final class Restores {
                 && now.isBefore(rewrittenUntil)
                 && now.isBefore(backdatedUntil)
                 && !now.isBefore(watchfulUntil)) ofFiles = Evidence.SUSPECTED;
+        return hasBackdated;
     }
 
     private static boolean hasChanged(PathRow row) {
-        return row.disk().isBlockedBy(Obstacle.Reason.UNREAD)
+        return row.disk().isBlockedBy(Obstacle.OfDisk.UNREAD)
                 && hasKnownFile(row)
                 && !row.base().isDoubted();
     }
@@ -217,9 +230,34 @@ public final class Restores {
                 || folder.examine(row).exists();
     }
 
-    /** Call this for each row that is about to be planned, before moves are looked for. Returns the row as the table then has it. */
-    PathRow review(PathRow row) {
+    /** Call this with the rows that are about to be planned, before moves are looked for. Returns them as the table then has them. */
+    List<PathRow> review(List<PathRow> rows) {
         Instant now = member.time().instant();
+        // A user may restore one file for everyone. A second one is the sign of a backup.
+        rows.stream().filter(this::isSetBack).map(PathRow::path).forEach(path -> {
+            if (now.isBefore(setBackUntil) && !path.equals(lastSetBack) && !now.isBefore(watchfulUntil)) {
+                chooseRule(/* isRestored= */ false);
+                watchfulUntil = now.plus(PATIENCE);
+            }
+            setBackUntil = now.plus(PATIENCE);
+            lastSetBack = path;
+        });
+        return rows.stream().map(row -> review(row, now)).toList();
+    }
+
+    /** Whether a file has an earlier entry again, and an earlier time. Git and editors give such a file a new time. */
+    private boolean isSetBack(PathRow row) {
+        return hasKnownFile(row)
+                && !row.base().isDoubted()
+                && row.disk().entry() instanceof PathEntry.File file
+                && row.base().entry() instanceof PathEntry.File former
+                && !file.content().equals(former.content())
+                && !row.head().has(file)
+                && !isNewer(row)
+                && isOutdated(row);
+    }
+
+    private PathRow review(PathRow row, Instant now) {
         if (!now.isBefore(watchfulUntil) || !row.base().exists() || row.base().isDoubted()) return row;
         if (row.disk().obstacle() != null || row.disk().has(row.base().entry()) || isEdit(row)) return row;
         watchfulUntil = now.plus(PATIENCE);

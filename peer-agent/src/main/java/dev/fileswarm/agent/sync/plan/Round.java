@@ -102,10 +102,7 @@ final class Round {
     }
 
     private List<PathRow> dueRows() {
-        return table.list(PathTable.Index.DUE)
-                .limit(MAX_ROWS)
-                .map(restores::review)
-                .toList();
+        return restores.review(table.list(PathTable.Index.DUE).limit(MAX_ROWS).toList());
     }
 
     boolean hasOnlyRead() {
@@ -130,7 +127,7 @@ final class Round {
     }
 
     private void read(PathRow row) {
-        park(row, Obstacle.Reason.UNREAD);
+        park(row, Obstacle.OfDisk.UNREAD);
         member.folder().read(row);
     }
 
@@ -141,7 +138,7 @@ final class Round {
             if (Planner.decide(table.get(due.path())) != Planner.Step.LOOK) continue;
             scanner.look(due.path(), /* isDeep= */ false);
             if (Planner.decide(table.get(due.path())) == Planner.Step.LOOK)
-                table.park(due.path(), Obstacle.Reason.DEPENDS.alone());
+                table.park(due.path(), Obstacle.OfPlan.DEPENDS.alone());
             hasLooked = true;
         }
         return hasLooked;
@@ -155,7 +152,7 @@ final class Round {
         for (PathRow due : rows) {
             PathRow row = table.get(due.path());
             if (role == Replica.Role.HELD_UP_WRITER && ownMoves.isPending(row)) {
-                park(row, Obstacle.Reason.UNPUBLISHED);
+                park(row, Obstacle.OfPlan.UNPUBLISHED);
                 continue;
             }
             switch (Planner.decide(row)) {
@@ -234,14 +231,14 @@ final class Round {
     private void giveUp(PathRow row) {
         Base base = row.base();
         if (role == Replica.Role.READER || !table.state().isUnsent(base)) leaveAbsent(row);
-        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
+        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.OfPlan.UNPUBLISHED);
         else if (!reverts.set(row, Objects.requireNonNull(base.unsent()).fallback()) && !reverts.isFull())
             leaveAbsent(row);
     }
 
     private void leaveAbsent(PathRow row) {
         table.put(row.with(Base.NONE).with(PathRow.Hold.NONE));
-        park(row, Obstacle.Reason.UNSELECTED);
+        park(row, Obstacle.OfPlan.UNSELECTED);
     }
 
     /** A file outside the selection is still fetched if this machine may have its only copy, under a path that it is about to lose. */
@@ -282,7 +279,7 @@ final class Round {
                 ? !table.hasFileInPart()
                 : Deletions.isEmptiedBy(
                         edits, Objects.requireNonNull(state.head()).files());
-        if (table.count(Obstacle.Reason.HELD_DELETION) == 0
+        if (table.count(Obstacle.OfPlan.HELD_DELETION) == 0
                 && !state.sent()
                         .isExceededBy(
                                 edits,
@@ -296,12 +293,12 @@ final class Round {
     private void send(PathRow row) {
         boolean dropsFile =
                 row.head().entry() instanceof PathEntry.File && !(row.disk().entry() instanceof PathEntry.File);
-        if (role == Replica.Role.READER) park(row, Obstacle.Reason.STAYS_LOCAL);
-        else if (row.isGuarded() && row.disk().exists()) park(row, Obstacle.Reason.WAS_IGNORED);
-        else if (dropsFile && row.hold() == PathRow.Hold.HELD) park(row, Obstacle.Reason.HELD_DELETION);
-        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
+        if (role == Replica.Role.READER) park(row, Obstacle.OfPlan.STAYS_LOCAL);
+        else if (row.isGuarded() && row.disk().exists()) park(row, Obstacle.OfPlan.WAS_IGNORED);
+        else if (dropsFile && row.hold() == PathRow.Hold.HELD) park(row, Obstacle.OfPlan.HELD_DELETION);
+        else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.OfPlan.UNPUBLISHED);
         else if (draft.set(row, row.disk().entry())) isConfirmed |= row.hold() == PathRow.Hold.CONFIRMED;
-        else if (!draft.isFull()) park(row, Obstacle.Reason.DEPENDS);
+        else if (!draft.isFull()) park(row, Obstacle.OfPlan.DEPENDS);
     }
 
     private static boolean isRemoval(PathRow row) {
@@ -319,17 +316,17 @@ final class Round {
         }
         if (!isRemoval(row)) placeFoldersAbove(row);
         if (!table.above(row.path()).stream().allMatch(this::willBeFolder)) {
-            park(row, Obstacle.Reason.DEPENDS);
+            park(row, Obstacle.OfPlan.DEPENDS);
         } else if (row.hold() == PathRow.Hold.HELD
                 && !isConflict
                 && row.disk().exists()
                 && !(row.head().entry() instanceof PathEntry.File)) {
-            park(row, Obstacle.Reason.HELD_INCOMING_DELETION);
+            park(row, Obstacle.OfPlan.HELD_INCOMING_DELETION);
         } else if (isSupplied(row, isConflict)) {
             if (isConflict) setAside(row);
             else if (row.disk().isFolder()) replaceFolder(row);
             else if (isExpendable(row)) place(row);
-            else park(row, Obstacle.Reason.FETCHING);
+            else park(row, Obstacle.OfPlan.FETCHING);
         }
     }
 
@@ -352,9 +349,9 @@ final class Round {
                             row, row.disk().has(row.base().entry()) ? row.base().entry() : null)) return false;
         }
         Obstacle.Reason reason = switch (supply) {
-            case READY, COMING -> Obstacle.Reason.FETCHING;
-            case NO_ROOM -> Obstacle.Reason.NO_ROOM;
-            case NO_SOURCE, GONE -> Obstacle.Reason.NO_SOURCE;
+            case READY, COMING -> Obstacle.OfPlan.FETCHING;
+            case NO_ROOM -> Obstacle.OfPlan.NO_ROOM;
+            case NO_SOURCE, GONE -> Obstacle.OfPlan.NO_SOURCE;
         };
         table.park(row.path(), reason.with(author));
         return false;
@@ -374,16 +371,16 @@ final class Round {
         if (staying.get().findAny().isEmpty()) {
             place(row);
         } else if (!row.head().exists()) {
-            park(row, Obstacle.Reason.LEFT_OVER);
+            park(row, Obstacle.OfPlan.LEFT_OVER);
         } else if (staying.get().anyMatch(inner -> Planner.decide(inner) == Planner.Step.SEND && !inner.isGuarded())) {
             if (role == Replica.Role.READER) setAsideFolder(row);
-            else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.Reason.UNPUBLISHED);
-            else if (!takeName(row) && !draft.isFull()) park(row, Obstacle.Reason.DEPENDS);
+            else if (role == Replica.Role.HELD_UP_WRITER) park(row, Obstacle.OfPlan.UNPUBLISHED);
+            else if (!takeName(row) && !draft.isFull()) park(row, Obstacle.OfPlan.DEPENDS);
         } else {
             boolean isOnlyIgnored = staying.get()
                     .allMatch(
-                            inner -> inner.disk().isOpenFolder() || inner.disk().isBlockedBy(Obstacle.Reason.IGNORED));
-            park(row, isOnlyIgnored ? Obstacle.Reason.IGNORED_FILES_IN_THE_WAY : Obstacle.Reason.DEPENDS);
+                            inner -> inner.disk().isOpenFolder() || inner.disk().isBlockedBy(Obstacle.OfDisk.IGNORED));
+            park(row, isOnlyIgnored ? Obstacle.OfPlan.IGNORED_FILES_IN_THE_WAY : Obstacle.OfPlan.DEPENDS);
         }
     }
 
@@ -407,7 +404,7 @@ final class Round {
                     row.path(),
                     outcome instanceof Folder.Outcome.Failed(Obstacle cause)
                             ? cause
-                            : Obstacle.Reason.NOT_WRITABLE.alone());
+                            : Obstacle.OfPlan.NOT_WRITABLE.alone());
             new Scanner(table, member.folder()).look(row.path(), /* isDeep= */ false);
             return;
         }
@@ -471,7 +468,7 @@ final class Round {
                             .agreed());
                 case Folder.Outcome.Stale() -> {
                     if (table.isReachable(row.path())) table.put(row.with(Local.UNSEEN));
-                    else park(row, Obstacle.Reason.DEPENDS);
+                    else park(row, Obstacle.OfPlan.DEPENDS);
                 }
                 case Folder.Outcome.Failed(Obstacle cause) -> table.park(row.path(), cause);
             }

@@ -53,7 +53,7 @@ record Scanner(PathTable table, Folder folder) {
             look(path, /* isDeep= */ false).ifPresent(listed::add);
             // The row of an ignored file does not show that the file has changed.
             if (ScanOptions.isIgnoreFile(TreePaths.name(path))
-                    && (former.isBlockedBy(Obstacle.Reason.IGNORED)
+                    && (former.isBlockedBy(Obstacle.OfDisk.IGNORED)
                             || !former.equals(table.get(path).disk()))) lookAgainAt(TreePaths.parent(path));
         }
     }
@@ -93,11 +93,11 @@ record Scanner(PathTable table, Folder folder) {
     /** Returns false if the path is gone again. */
     private boolean lookIfMoved(String path) {
         PathRow row = table.get(path);
-        if (row.disk().exists() && !row.disk().isOpenFolder() && !row.disk().isBlockedBy(Obstacle.Reason.UNSEEN))
+        if (row.disk().exists() && !row.disk().isOpenFolder() && !row.disk().isBlockedBy(Obstacle.OfDisk.UNSEEN))
             return true;
         if (table.isReachable(path)) {
             Local found = find(row);
-            boolean isOther = found.isBlockedBy(Obstacle.Reason.UNREAD)
+            boolean isOther = found.isBlockedBy(Obstacle.OfDisk.UNREAD)
                     && table.sourcesOf(row.with(found)).findAny().isEmpty();
             if (!found.exists() || isOther || found.equals(row.disk())) return found.exists();
         }
@@ -165,7 +165,7 @@ record Scanner(PathTable table, Folder folder) {
     }
 
     static Obstacle obstacleOf(IOException unusableRules) {
-        return Obstacle.Reason.UNREADABLE.with(String.valueOf(unusableRules.getMessage()));
+        return Obstacle.OfDisk.UNREADABLE.with(String.valueOf(unusableRules.getMessage()));
     }
 
     /** Returns whether it has listed a folder. */
@@ -183,17 +183,17 @@ record Scanner(PathTable table, Folder folder) {
             examineChildren(row.path(), names, /* isDeep= */ true);
             observe(table.get(row.path()), found);
         } catch (IOException e) {
-            observe(row, Local.blocked(Obstacle.Reason.UNREADABLE.alone(), /* isFolder= */ true, found.identity()));
+            observe(row, Local.blocked(Obstacle.OfDisk.UNREADABLE.alone(), /* isFolder= */ true, found.identity()));
         }
         return true;
     }
 
     /** A colleague may publish the name of an ignored file before the event for that file has come. Unreadable rules may ignore any. */
     private boolean isIgnoredButForItsHead(PathRow row) {
-        boolean isNew = !row.disk().exists() || row.disk().isBlockedBy(Obstacle.Reason.UNSEEN);
+        boolean isNew = !row.disk().exists() || row.disk().isBlockedBy(Obstacle.OfDisk.UNSEEN);
         if (!isNew || !row.head().exists() || row.base().exists()) return false;
         Local untracked = folder.examine(PathRow.empty(row.path()).guarded(true));
-        return untracked.isBlockedBy(Obstacle.Reason.IGNORED) || untracked.isBlockedBy(Obstacle.Reason.UNREADABLE);
+        return untracked.isBlockedBy(Obstacle.OfDisk.IGNORED) || untracked.isBlockedBy(Obstacle.OfDisk.UNREADABLE);
     }
 
     private void examineChildren(String path, Collection<String> names, boolean isDeep) {
@@ -211,10 +211,10 @@ record Scanner(PathTable table, Folder folder) {
     void observe(PathRow row, Local seen) {
         Mounts mounts = new Mounts(table, folder);
         Local found = seen.exists() ? seen : mounts.judge(row, seen);
-        if (found.isBlockedBy(Obstacle.Reason.DISK_CHANGED) && !found.equals(row.disk()))
+        if (found.isBlockedBy(Obstacle.OfDisk.DISK_CHANGED) && !found.equals(row.disk()))
             mounts.forgetBelow(row.path());
         set(row, found);
-        boolean isIgnored = found.isBlockedBy(Obstacle.Reason.IGNORED);
+        boolean isIgnored = found.isBlockedBy(Obstacle.OfDisk.IGNORED);
         if (found.isOpenFolder() || (found.obstacle() != null && !isIgnored)) return;
         if (!isIgnored && mounts.hasPointBelow(row.path())) {
             table.children(row.path()).forEach(inner -> observe(inner, Local.ABSENT));
@@ -233,10 +233,10 @@ record Scanner(PathTable table, Folder folder) {
      * planning, since it may have been moved with its folder.
      */
     private void set(PathRow row, Local found) {
-        boolean hasVanished = row.disk().isBlockedBy(Obstacle.Reason.IGNORED)
+        boolean hasVanished = row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED)
                 && (!found.exists() || table.isBelowDisplaced(row.path()));
         boolean isGuarded =
-                found.isBlockedBy(Obstacle.Reason.IGNORED) ? found.isListed() : row.isGuarded() || hasVanished;
+                found.isBlockedBy(Obstacle.OfDisk.IGNORED) ? found.isListed() : row.isGuarded() || hasVanished;
         table.put(table.agreed(row.with(found).guarded(isGuarded)));
         table.commitIfLarge();
     }
@@ -246,7 +246,7 @@ record Scanner(PathTable table, Folder folder) {
         if (!ScanOptions.isIgnoreFile(TreePaths.name(path))) return;
         lookForArrivalsBelow(TreePaths.parent(path));
         List<PathRow> ignored = table.below(TreePaths.parent(path))
-                .filter(row -> row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
+                .filter(row -> row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED))
                 .toList();
         ignored.forEach(row -> table.put(row.with(Local.UNSEEN).guarded(true)));
         if (!ignored.isEmpty()) table.commit(/* isDurable= */ true);

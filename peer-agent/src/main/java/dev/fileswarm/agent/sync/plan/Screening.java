@@ -57,7 +57,7 @@ final class Screening {
             PathRow row = table.get(due.path());
             try {
                 if (isListed(row)) listed.add(row.path());
-                else if (awaitsIgnoreFile(table.get(row.path()))) park(row, Obstacle.Reason.DEPENDS);
+                else if (awaitsIgnoreFile(table.get(row.path()))) park(row, Obstacle.OfPlan.DEPENDS);
                 else if (!mayDelay || !parkIfFilling(table.get(row.path()))) passed.add(row.path());
             } catch (IOException e) {
                 scanner.look(row.path(), /* isDeep= */ false);
@@ -72,7 +72,7 @@ final class Screening {
     /** Corrects the row, if it has not heard of a line that has come or gone. */
     private boolean isListed(PathRow row) throws IOException {
         if (!row.isTracked() && !row.disk().exists()) return false;
-        if (!row.isTracked() && row.disk().isBlockedBy(Obstacle.Reason.IGNORED))
+        if (!row.isTracked() && row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED))
             return row.disk().isListed();
         Planner.Step step = Planner.decide(row);
         // The ignore files of a disk that waits for an answer do not count.
@@ -95,7 +95,7 @@ final class Screening {
         return ignoreFilesOf(row)
                 .filter(file -> isIncoming(file) && file.head().entry() instanceof PathEntry.File)
                 .anyMatch(file ->
-                        mayHaveLeft || file.waiting() == null || file.waiting().reason() == Obstacle.Reason.FETCHING);
+                        mayHaveLeft || file.waiting() == null || file.waiting().reason() == Obstacle.OfPlan.FETCHING);
     }
 
     /** An archive or a copy may bring a project's ignore file last, so a new folder is published once it is complete. */
@@ -106,8 +106,8 @@ final class Screening {
                 .findFirst()
                 .orElse(row);
         if (!top.disk().isOpenFolder() || !isFilling.test(top.path())) return false;
-        if (!top.equals(row)) park(row, Obstacle.Reason.DEPENDS);
-        park(top, Obstacle.Reason.FILLING);
+        if (!top.equals(row)) park(row, Obstacle.OfPlan.DEPENDS);
+        park(top, Obstacle.OfPlan.FILLING);
         return true;
     }
 
@@ -126,20 +126,20 @@ final class Screening {
             table.put(row.with(Base.NONE)
                     .with(PathRow.Hold.NONE)
                     .guarded(row.disk().exists()));
-            park(row, Obstacle.Reason.DEPENDS);
+            park(row, Obstacle.OfPlan.DEPENDS);
         } else if (role == Replica.Role.READER) {
-            park(row, Obstacle.Reason.UNSELECTED);
+            park(row, Obstacle.OfPlan.UNSELECTED);
         } else if (role == Replica.Role.HELD_UP_WRITER) {
-            park(row, Obstacle.Reason.UNPUBLISHED);
+            park(row, Obstacle.OfPlan.UNPUBLISHED);
         } else if (ignoreFilesOf(row).anyMatch(file -> isIncoming(file) || isBeingRead(file))) {
-            park(row, Obstacle.Reason.DEPENDS);
+            park(row, Obstacle.OfPlan.DEPENDS);
         } else if (removals.set(row, null)) {
             ignoreFilesOf(row)
                     .filter(file -> Planner.decide(file) == Planner.Step.SEND && !file.isGuarded())
                     .filter(file -> file.disk().entry() instanceof PathEntry.File)
                     .forEach(file -> removals.set(file, file.disk().entry()));
         } else if (!removals.isFull()) {
-            park(row, Obstacle.Reason.DEPENDS);
+            park(row, Obstacle.OfPlan.DEPENDS);
         }
     }
 
@@ -148,11 +148,11 @@ final class Screening {
         return !file.disk().has(file.head().entry())
                 && (file.base().isDoubted() || !file.head().has(file.base().entry()))
                 && !file.disk().isListed()
-                && (file.waiting() == null || file.waiting().reason() != Obstacle.Reason.UNSELECTED);
+                && (file.waiting() == null || file.waiting().reason() != Obstacle.OfPlan.UNSELECTED);
     }
 
     private static boolean isBeingRead(PathRow file) {
-        return Stream.of(Obstacle.Reason.UNSEEN, Obstacle.Reason.UNREAD, Obstacle.Reason.UNFINISHED)
+        return Stream.of(Obstacle.OfDisk.UNSEEN, Obstacle.OfDisk.UNREAD, Obstacle.OfDisk.UNFINISHED)
                 .anyMatch(file.disk()::isBlockedBy);
     }
 

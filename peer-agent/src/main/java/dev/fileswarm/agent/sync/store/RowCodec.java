@@ -143,6 +143,6 @@ final class RowCodec {
 
     private static @Nullable Obstacle readObstacle(DataInput in) throws IOException {
         String reason = in.readUTF();
-        return reason.isEmpty() ? null : Obstacle.Reason.valueOf(reason).with(in.readUTF());
+        return reason.isEmpty() ? null : Obstacle.reasonNamed(reason).with(in.readUTF());
     }
 }

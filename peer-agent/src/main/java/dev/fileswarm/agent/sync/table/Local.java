@@ -19,7 +19,7 @@ public record Local(
         @Nullable Obstacle obstacle) {
     public static final FileIdentity NO_IDENTITY = new FileIdentity(0, 0, 0, 0);
     public static final Local ABSENT = new Local(null, false, NO_IDENTITY, null);
-    public static final Local UNSEEN = blocked(Obstacle.Reason.UNSEEN.alone(), false, NO_IDENTITY);
+    public static final Local UNSEEN = blocked(Obstacle.OfDisk.UNSEEN.alone(), false, NO_IDENTITY);
 
     public static Local of(PathEntry entry, FileIdentity identity) {
         boolean isFolder = entry instanceof PathEntry.Folder;
@@ -31,7 +31,7 @@ public record Local(
     }
 
     public static Local unread(FileIdentity identity) {
-        return blocked(Obstacle.Reason.UNREAD.alone(), false, identity);
+        return blocked(Obstacle.OfDisk.UNREAD.alone(), false, identity);
     }
 
     /** The same path as an ignored one. It keeps its first identity, so that writing to it does not change the table. */
@@ -52,7 +52,7 @@ public record Local(
         return entry != null || obstacle != null;
     }
 
-    public boolean isBlockedBy(Obstacle.Reason reason) {
+    public boolean isBlockedBy(Obstacle.OfDisk reason) {
         return obstacle != null && obstacle.reason() == reason;
     }
 

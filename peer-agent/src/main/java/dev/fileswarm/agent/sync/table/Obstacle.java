@@ -1,5 +1,9 @@
 package dev.fileswarm.agent.sync.table;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,13 +14,41 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Obstacle(Reason reason, String detail) {
     /** A line of an ignore file names the path, or a folder above it. Unlike the built-in rules, that applies to a synced path too. */
-    public static final Obstacle LISTED = Reason.IGNORED.with("listed");
+    public static final Obstacle LISTED = OfDisk.IGNORED.with("listed");
 
     /** A {@code .gitignore} names a new path, and no user has said yet whether those files apply. */
-    public static final Obstacle UNANSWERED = Reason.IGNORED.with("unanswered");
+    public static final Obstacle UNANSWERED = OfDisk.IGNORED.with("unanswered");
 
-    /** The table stores the names. */
-    public enum Reason {
+    public static final List<Reason> REASONS = Stream.<Reason>concat(
+                    Stream.of(OfDisk.values()), Stream.of(OfPlan.values()))
+            .toList();
+
+    private static final Map<String, Reason> BY_NAME =
+            REASONS.stream().collect(Collectors.toMap(Reason::name, reason -> reason));
+
+    /** Throws {@link IllegalArgumentException} for an unknown name. */
+    public static Reason reasonNamed(String name) {
+        Reason reason = BY_NAME.get(name);
+        if (reason == null) throw new IllegalArgumentException("unknown obstacle " + name);
+        return reason;
+    }
+
+    /** The kind of an obstacle. */
+    public sealed interface Reason {
+        /** The table stores it. */
+        String name();
+
+        default Obstacle alone() {
+            return new Obstacle(this, "");
+        }
+
+        default Obstacle with(String detail) {
+            return new Obstacle(this, detail);
+        }
+    }
+
+    /** A fact of the disk, which a look at the path has found. Only these hide a path's {@linkplain Local entry}. */
+    public enum OfDisk implements Reason {
         /** The rules leave it out. */
         IGNORED,
         /** The table does not know what is there. */
@@ -36,7 +68,11 @@ public record Obstacle(Reason reason, String detail) {
 
         LINK_LEADS_OUTSIDE,
         /** A version cannot have its name or its depth, or this disk cannot. */
-        IMPOSSIBLE_NAME,
+        IMPOSSIBLE_NAME
+    }
+
+    /** The result of planning a row, or of trying to place it. */
+    public enum OfPlan implements Reason {
         /** It was ignored, until a colleague's change or a move made it visible. */
         WAS_IGNORED,
 
@@ -66,14 +102,6 @@ public record Obstacle(Reason reason, String detail) {
         /** A folder that was deleted elsewhere stays for what is in it. */
         LEFT_OVER,
         /** It follows a folder above it, or the paths in it. */
-        DEPENDS;
-
-        public Obstacle alone() {
-            return new Obstacle(this, "");
-        }
-
-        public Obstacle with(String detail) {
-            return new Obstacle(this, detail);
-        }
+        DEPENDS
     }
 }

@@ -79,7 +79,7 @@ public record PathRow(
     public PathRow agreed() {
         if (isDisplaced() && (disk.isFolder() || !disk.has(head.entry()))) return this;
         boolean isUnchanged =
-                disk.isBlockedBy(Obstacle.Reason.UNREAD) && disk.identity().equals(base.identity());
+                disk.isBlockedBy(Obstacle.OfDisk.UNREAD) && disk.identity().equals(base.identity());
         if (isUnchanged && base.entry() instanceof PathEntry.File file)
             return with(Local.of(file, disk.identity())).agreed();
         if (disk.exists() && disk.has(head.entry())) {
@@ -93,7 +93,7 @@ public record PathRow(
 
     /** Whether nothing is to be done. */
     public boolean isSettled() {
-        if (disk.isBlockedBy(Obstacle.Reason.IGNORED))
+        if (disk.isBlockedBy(Obstacle.OfDisk.IGNORED))
             return !isTracked() && !Obstacle.UNANSWERED.equals(disk.obstacle());
         return disk.has(head.entry()) && disk.has(base.entry()) && !base.isDoubted() && !isGuarded && !isDisplaced();
     }
@@ -103,7 +103,7 @@ public record PathRow(
         return head.entry() instanceof PathEntry.File file
                         && !disk.has(file)
                         && !base.revision().has(file)
-                        && (waiting == null || waiting.reason() != Obstacle.Reason.UNSELECTED)
+                        && (waiting == null || waiting.reason() != Obstacle.OfPlan.UNSELECTED)
                 ? file
                 : null;
     }

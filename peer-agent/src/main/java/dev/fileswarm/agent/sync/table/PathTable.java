@@ -181,7 +181,7 @@ public final class PathTable implements TreeState {
         for (PathRow above : above(row.path())) {
             if (above.waiting() != null) makeDue(above.path());
         }
-        pathsAfter(prefixOf(Obstacle.Reason.DEPENDS) + row.path() + "/")
+        pathsAfter(prefixOf(Obstacle.OfPlan.DEPENDS) + row.path() + "/")
                 .forEach(rest -> makeDue(row.path() + "/" + rest));
     }
 
@@ -220,8 +220,7 @@ public final class PathTable implements TreeState {
         String folder = TreePaths.parent(file.path());
         String inside = folder.isEmpty() ? "" : folder + "/";
         boolean hasChanged = !file.disk().equals(former.disk());
-        for (Obstacle.Reason reason :
-                hasChanged ? List.of(Obstacle.Reason.values()) : List.of(Obstacle.Reason.DEPENDS)) {
+        for (Obstacle.Reason reason : hasChanged ? Obstacle.REASONS : List.of(Obstacle.OfPlan.DEPENDS)) {
             pathsAfter(prefixOf(reason) + inside)
                     .filter(rest -> hasChanged || !ScanOptions.isIgnoreFile(rest))
                     .forEach(rest -> makeDue(inside + rest));
@@ -256,7 +255,7 @@ public final class PathTable implements TreeState {
 
     private static boolean isAwaited(PathRow row) {
         return row.isTracked()
-                && row.disk().isBlockedBy(Obstacle.Reason.UNREAD)
+                && row.disk().isBlockedBy(Obstacle.OfDisk.UNREAD)
                 && row.disk().identity().sizeBytes() <= MAX_AWAITED_BYTES;
     }
 
@@ -271,7 +270,7 @@ public final class PathTable implements TreeState {
     /** Whether a path may be the target of a move that this machine's user has made. */
     private static boolean isArrival(PathRow row) {
         if (row.base().exists()) return row.isDisplaced() && row.disk().isOpenFolder();
-        return row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.Reason.UNREAD);
+        return row.disk().entry() != null || row.disk().isBlockedBy(Obstacle.OfDisk.UNREAD);
     }
 
     /** Only for an index without groups. */
@@ -328,7 +327,7 @@ public final class PathTable implements TreeState {
 
     /** Whether the disk has had every file of the head. */
     public boolean hasAll() {
-        return hasSelected() && count(Obstacle.Reason.UNSELECTED) == 0;
+        return hasSelected() && count(Obstacle.OfPlan.UNSELECTED) == 0;
     }
 
     /** How many files on the disk have been hashed. */
@@ -349,7 +348,7 @@ public final class PathTable implements TreeState {
     private static boolean isBlockedFile(PathRow row) {
         return row.base().entry() instanceof PathEntry.File
                 && row.disk().obstacle() != null
-                && !row.disk().isBlockedBy(Obstacle.Reason.IGNORED);
+                && !row.disk().isBlockedBy(Obstacle.OfDisk.IGNORED);
     }
 
     /** The new paths at which the file of a vacated base lies now. */

@@ -40,7 +40,7 @@ class FollowingMovesTest extends TeamFixture {
 
         assertThat(tag()).contains("b/plan").doesNotContain("secret");
         for (SimulatedMachine machine : List.of(anna, ben))
-            assertThat(waitingFor(machine, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
+            assertThat(waitingFor(machine, Obstacle.OfPlan.WAS_IGNORED)).containsExactly("b/secret");
     }
 
     @Test

@@ -31,7 +31,7 @@ class LateEventsTest extends TeamFixture {
         notice("docs/tmp");
 
         assertThat(tag()).doesNotContain("tmp");
-        assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("docs/tmp");
+        assertThat(waitingFor(ben, Obstacle.OfPlan.WAS_IGNORED)).containsExactly("docs/tmp");
     }
 
     @Test
@@ -54,7 +54,7 @@ class LateEventsTest extends TeamFixture {
         notice("b/secret");
 
         assertThat(tag()).contains("b/plan").doesNotContain("secret");
-        assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
+        assertThat(waitingFor(ben, Obstacle.OfPlan.WAS_IGNORED)).containsExactly("b/secret");
     }
 
     @ParameterizedTest

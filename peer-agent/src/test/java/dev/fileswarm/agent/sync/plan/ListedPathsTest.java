@@ -94,7 +94,7 @@ class ListedPathsTest extends TeamFixture {
 
         assertEachKeeps(6, 7, 4);
         for (SimulatedMachine writer : List.of(anna, ben))
-            assertThat(waitingFor(writer, Obstacle.Reason.WAS_IGNORED)).containsExactly(FILE);
+            assertThat(waitingFor(writer, Obstacle.OfPlan.WAS_IGNORED)).containsExactly(FILE);
 
         anna.replica.confirmFormerlyIgnored();
         team.settle();
@@ -130,7 +130,7 @@ class ListedPathsTest extends TeamFixture {
         team.settle();
 
         assertThat(tag()).as(team::story).doesNotContain("#7");
-        assertThat(waitingFor(anna, Obstacle.Reason.WAS_IGNORED)).contains("open/x");
+        assertThat(waitingFor(anna, Obstacle.OfPlan.WAS_IGNORED)).contains("open/x");
     }
 
     @Test
@@ -206,7 +206,7 @@ class ListedPathsTest extends TeamFixture {
 
         team.write(anna, LINE);
         filling.clear();
-        anna.replica.retry(Obstacle.Reason.FILLING);
+        anna.replica.retry(Obstacle.OfPlan.FILLING);
         team.settle();
 
         assertThat(folderOf(ben)).contains("app/main").doesNotContain("app/tmp");

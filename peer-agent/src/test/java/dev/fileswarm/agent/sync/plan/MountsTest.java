@@ -33,7 +33,7 @@ class MountsTest extends TeamFixture {
         waitAMinute();
         assertThat(tag()).isEqualTo(DOCS + "docs/usb/new=#7, docs/usb/photo=#5, readme=#6");
         assertThat(folderOf(ben)).isEqualTo(DOCS + "docs/usb/hidden=#4, readme=#6");
-        assertThat(waitingFor(ben, Obstacle.Reason.DISK_CHANGED)).containsExactly(USB);
+        assertThat(waitingFor(ben, Obstacle.OfDisk.DISK_CHANGED)).containsExactly(USB);
 
         ben.disk.mount(USB, stick);
         assertAllHave(DOCS + "docs/usb/new=#7, docs/usb/photo=#5, readme=#6");
@@ -63,7 +63,7 @@ class MountsTest extends TeamFixture {
         waitAMinute();
 
         assertThat(tag()).contains("docs/usb/photo=#5");
-        assertThat(waitingFor(ben, Obstacle.Reason.DISK_CHANGED)).containsExactly(USB);
+        assertThat(waitingFor(ben, Obstacle.OfDisk.DISK_CHANGED)).containsExactly(USB);
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class MountsTest extends TeamFixture {
 
         if (!isMounted) ben.disk.mount("papers/usb", stick);
         assertAllHave(ALL.replace("docs", "papers"));
-        assertThat(waitingFor(ben, Obstacle.Reason.DISK_CHANGED)).isEmpty();
+        assertThat(waitingFor(ben, Obstacle.OfDisk.DISK_CHANGED)).isEmpty();
     }
 
     @ParameterizedTest
@@ -118,6 +118,6 @@ class MountsTest extends TeamFixture {
         team.settle();
 
         assertThat(tag()).isEqualTo(ALL);
-        assertThat(waitingFor(ben, Obstacle.Reason.DISK_CHANGED)).hasSize(isMounted ? 0 : 1);
+        assertThat(waitingFor(ben, Obstacle.OfDisk.DISK_CHANGED)).hasSize(isMounted ? 0 : 1);
     }
 }

@@ -91,7 +91,8 @@ class RacingRenamesTest extends TeamFixture {
                 });
         SimulatedTeam team = machine.team;
         machine.replica = new Replica(
-                new Member(machine.name, machine.table, busy, machine, machine, team.limits, () -> team.now),
+                new Member(
+                        machine.name, machine.table, busy, machine, machine, team.limits, () -> team.now, _ -> false),
                 machine.role());
         team.settle();
     }

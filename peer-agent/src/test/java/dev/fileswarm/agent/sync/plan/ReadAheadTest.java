@@ -22,7 +22,7 @@ class ReadAheadTest extends TeamFixture {
         anna.step();
 
         assertThat(team.tracker.head().entries()).hasSize(before + 5_000);
-        assertThat(waitingFor(anna, Obstacle.Reason.UNREAD)).hasSize(10);
+        assertThat(waitingFor(anna, Obstacle.OfDisk.UNREAD)).hasSize(10);
         workAlone(anna);
         assertThat(team.tracker.head().entries()).hasSize(before + 5_010);
     }

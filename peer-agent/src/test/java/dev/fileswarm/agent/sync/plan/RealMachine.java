@@ -382,7 +382,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
 
     private void noteIgnored() {
         for (String path : disk.nodes.keySet()) {
-            if (table.get(path).disk().isBlockedBy(Obstacle.Reason.IGNORED) && disk.isIgnored(path))
+            if (table.get(path).disk().isBlockedBy(Obstacle.OfDisk.IGNORED) && disk.isIgnored(path))
                 disk.contents(path).forEach(content -> team.sawIgnored(this, content));
         }
     }

@@ -75,7 +75,7 @@ class ReplicaTest extends TeamFixture {
         team.settle();
 
         assertThat(folderOf(ben)).isEqualTo("docs=folder, docs/draft=#5, docs/notes=#2, readme=#4");
-        assertThat(waitingFor(anna, Obstacle.Reason.UNREADABLE)).containsExactly("docs");
+        assertThat(waitingFor(anna, Obstacle.OfDisk.UNREADABLE)).containsExactly("docs");
 
         anna.disk.set("docs", SimulatedDisk.Trouble.NONE);
         assertAllHave("docs=folder, docs/draft=#5, docs/notes=#2, readme=#4");
@@ -90,7 +90,7 @@ class ReplicaTest extends TeamFixture {
 
         assertThat(tag()).isEqualTo(DOCS + "readme=#6");
         assertThat(folderOf(carl)).isEqualTo(DOCS + "mine=#5, readme=#6, readme (conflict, carl)=#4");
-        assertThat(waitingFor(carl, Obstacle.Reason.STAYS_LOCAL)).containsExactly("mine");
+        assertThat(waitingFor(carl, Obstacle.OfPlan.STAYS_LOCAL)).containsExactly("mine");
     }
 
     @Test
@@ -119,7 +119,7 @@ class ReplicaTest extends TeamFixture {
         team.settle();
 
         assertThat(tag()).isEqualTo(DOCS + "readme=#3, tmp=folder, tmp/theirs=#6");
-        assertThat(waitingFor(ben, Obstacle.Reason.WAS_IGNORED)).containsExactly("tmp/mine");
+        assertThat(waitingFor(ben, Obstacle.OfPlan.WAS_IGNORED)).containsExactly("tmp/mine");
     }
 
     @Test
@@ -271,7 +271,7 @@ class ReplicaTest extends TeamFixture {
         team.write(anna, "zebra");
         waitAMinute();
         assertThat(folderOf(ben)).isEqualTo(before + ", zebra=#604");
-        assertThat(anna.table.count(Obstacle.Reason.HELD_DELETION)).isEqualTo(300);
+        assertThat(anna.table.count(Obstacle.OfPlan.HELD_DELETION)).isEqualTo(300);
 
         anna.replica.takeBackDeletions("");
         assertAllHave(before + ", zebra=#604");
@@ -296,7 +296,7 @@ class ReplicaTest extends TeamFixture {
         team.settle();
 
         assertThat(folderOf(ben)).isEqualTo(DOCS + "readme=#3");
-        assertThat(anna.table.count(Obstacle.Reason.HELD_DELETION)).isEqualTo(3);
+        assertThat(anna.table.count(Obstacle.OfPlan.HELD_DELETION)).isEqualTo(3);
     }
 
     private void letBenTakeOnlyTheDocs() {
@@ -329,7 +329,7 @@ class ReplicaTest extends TeamFixture {
         team.delete(ben, "docs");
         team.settle();
 
-        assertThat(waitingFor(ben, Obstacle.Reason.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
+        assertThat(waitingFor(ben, Obstacle.OfPlan.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
         assertThat(folderOf(anna)).contains(DOCS);
     }
 
@@ -343,7 +343,7 @@ class ReplicaTest extends TeamFixture {
         Stream.of("docs/draft", "docs/notes").forEach(path -> team.delete(ben, path));
         team.settle();
 
-        assertThat(waitingFor(ben, Obstacle.Reason.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
+        assertThat(waitingFor(ben, Obstacle.OfPlan.HELD_DELETION)).containsExactly("docs/draft", "docs/notes");
     }
 
     @Test

@@ -77,6 +77,33 @@ class RestoresTest extends TeamFixture {
     }
 
     @Test
+    void a_restore_that_spares_the_marker_and_writes_only_the_differing_files_reverts_nothing() {
+        Map<String, SimulatedDisk.Node> backup = Map.copyOf(ben.disk.nodes);
+        team.write(anna, "readme");
+        team.write(anna, "docs/draft");
+        team.write(anna, "docs/zebra");
+        team.settle();
+        for (String path : List.of("readme", "docs/draft")) {
+            ben.disk.delete(path);
+            ben.disk.copy(path, backup.get(path));
+        }
+        ben.disk.delete("docs/zebra");
+        assertAllHave("docs=folder, docs/draft=#5, docs/notes=#2, docs/zebra=#6, readme=#4");
+        assertThat(ben.notices).containsExactly("missing [docs/draft, docs/zebra, readme]");
+    }
+
+    @Test
+    void a_program_that_writes_earlier_states_anew_has_restored_nothing() {
+        Map<String, SimulatedDisk.Node> former = Map.copyOf(ben.disk.nodes);
+        team.write(anna, "readme");
+        team.write(anna, "docs/draft");
+        team.settle();
+        for (String path : List.of("readme", "docs/draft"))
+            ben.disk.write(path, former.get(path).entry());
+        assertAllHave(DOCS + "readme=#3");
+    }
+
+    @Test
     void an_editor_that_replaces_every_file_has_restored_nothing() {
         for (String path : List.of("docs/draft", "docs/notes", "readme")) {
             team.delete(ben, path);

@@ -175,7 +175,7 @@ class ReusedNamesTest extends TeamFixture {
 
         assertThat(tag()).isEqualTo("a=folder, a/plan=#5, a/secret=#6, b=folder, b/plan=#4, " + OTHERS);
         for (SimulatedMachine machine : List.of(anna, ben))
-            assertThat(waitingFor(machine, Obstacle.Reason.WAS_IGNORED)).containsExactly("b/secret");
+            assertThat(waitingFor(machine, Obstacle.OfPlan.WAS_IGNORED)).containsExactly("b/secret");
     }
 
     @ParameterizedTest

@@ -116,7 +116,8 @@ class SimulatedMachine implements Folder, Tag, Sources {
     void start() {
         if (isRunning() || isGone) return;
         table = openTable();
-        replica = new Replica(new Member(name, table, openFolder(), this, this, team.limits, () -> team.now), role());
+        replica = new Replica(
+                new Member(name, table, openFolder(), this, this, team.limits, () -> team.now, _ -> false), role());
     }
 
     PathTable openTable() {
@@ -291,7 +292,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
     }
 
     void retryAll() {
-        Stream.of(Obstacle.Reason.values()).forEach(replica::retry);
+        Obstacle.REASONS.forEach(replica::retry);
     }
 
     void forgetHome(MemoryStorage restored) {
@@ -353,15 +354,15 @@ class SimulatedMachine implements Folder, Tag, Sources {
         SimulatedDisk.Node node = disk.nodes.get(row.path());
         if (node == null) return Local.ABSENT;
         if (!row.isTracked() && hasUnreadableRules)
-            return Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), Local.NO_IDENTITY);
+            return Local.blocked(Obstacle.OfDisk.UNREADABLE.alone(), node.isFolder(), Local.NO_IDENTITY);
         if (!row.isTracked() && !hasStaleRules && disk.isIgnored(row.path())) {
             disk.contents(row.path()).forEach(content -> team.sawIgnored(this, content));
-            Obstacle cause = disk.isListed(row.path()) ? Obstacle.LISTED : Obstacle.Reason.IGNORED.alone();
+            Obstacle cause = disk.isListed(row.path()) ? Obstacle.LISTED : Obstacle.OfDisk.IGNORED.alone();
             return Local.blocked(cause, node.isFolder(), node.identity());
         }
         return switch (node.trouble()) {
-            case UNREADABLE -> Local.blocked(Obstacle.Reason.UNREADABLE.alone(), node.isFolder(), node.identity());
-            case UNFINISHED -> Local.blocked(Obstacle.Reason.UNFINISHED.alone(), node.isFolder(), node.identity());
+            case UNREADABLE -> Local.blocked(Obstacle.OfDisk.UNREADABLE.alone(), node.isFolder(), node.identity());
+            case UNFINISHED -> Local.blocked(Obstacle.OfDisk.UNFINISHED.alone(), node.isFolder(), node.identity());
             case NONE, LOCKED -> {
                 if (!(node.entry() instanceof PathEntry.File)) yield Local.of(node.entry(), node.identity());
                 yield row.disk().entry() != null && row.disk().identity().equals(node.identity())
@@ -419,12 +420,12 @@ class SimulatedMachine implements Folder, Tag, Sources {
         if (refusal.isPresent()) return refusal.get();
         SimulatedDisk.Node former = disk.nodes.get(row.path());
         if (former != null && !former.isFolder() && former.trouble() == SimulatedDisk.Trouble.LOCKED)
-            return new Outcome.Failed(Obstacle.Reason.OPEN.alone());
+            return new Outcome.Failed(Obstacle.OfPlan.OPEN.alone());
         if (disk.subtree(row.path()).size() > 1)
             return list(row.path()).stream()
                             .allMatch(inner ->
                                     table.get(row.path() + "/" + inner).disk().exists())
-                    ? new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone())
+                    ? new Outcome.Failed(Obstacle.OfPlan.NOT_WRITABLE.alone())
                     : new Outcome.Stale();
         if (next instanceof PathEntry.File file)
             assertThat(supplies.get(file.content())).isEqualTo(Supply.READY);
@@ -446,7 +447,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
 
     private Optional<Outcome> refusalOf(PathRow row) {
         if (row.path().equals(disk.mountPoint))
-            return Optional.of(new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone()));
+            return Optional.of(new Outcome.Failed(Obstacle.OfPlan.NOT_WRITABLE.alone()));
         SimulatedDisk.Node node = disk.nodes.get(row.path());
         boolean isExpected = node == null
                 ? !row.disk().exists()
@@ -459,7 +460,7 @@ class SimulatedMachine implements Folder, Tag, Sources {
     private Optional<Outcome> refusalBelow(String folder) {
         if (!disk.isFolder(folder)) return Optional.of(new Outcome.Stale());
         boolean isWritable = folder.isEmpty() || disk.nodes.get(folder).trouble() == SimulatedDisk.Trouble.NONE;
-        return isWritable ? Optional.empty() : Optional.of(new Outcome.Failed(Obstacle.Reason.NOT_WRITABLE.alone()));
+        return isWritable ? Optional.empty() : Optional.of(new Outcome.Failed(Obstacle.OfPlan.NOT_WRITABLE.alone()));
     }
 
     @Override

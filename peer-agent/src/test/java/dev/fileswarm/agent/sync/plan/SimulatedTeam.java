@@ -13,7 +13,6 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -30,7 +29,7 @@ final class SimulatedTeam {
 
     /** These paths do not make a folder differ from the tag in anything that was meant to be synced. */
     private static final Set<Obstacle.Reason> HARMLESS =
-            EnumSet.of(Obstacle.Reason.LEFT_OVER, Obstacle.Reason.STAYS_LOCAL, Obstacle.Reason.DEPENDS);
+            Set.of(Obstacle.OfPlan.LEFT_OVER, Obstacle.OfPlan.STAYS_LOCAL, Obstacle.OfPlan.DEPENDS);
 
     final SimulatedTracker tracker = new SimulatedTracker();
     final List<SimulatedMachine> machines = new ArrayList<>();
@@ -321,7 +320,7 @@ final class SimulatedTeam {
                 if (machine.isWriter)
                     assertThat(row.waiting().reason())
                             .as("%s on %s", row.path(), machine.name)
-                            .isEqualTo(Obstacle.Reason.LEFT_OVER);
+                            .isEqualTo(Obstacle.OfPlan.LEFT_OVER);
             });
         }
         assertThat(alive.stream().filter(content -> !isOnADisk(content)).map(ContentId::sizeBytes))

@@ -253,7 +253,7 @@ final class Story {
     private boolean acceptDisks(SimulatedMachine machine) {
         if (!machine.isRunning()) return false;
         List<PathRow> points =
-                machine.table.waitingFor(Obstacle.Reason.DISK_CHANGED).toList();
+                machine.table.waitingFor(Obstacle.OfDisk.DISK_CHANGED).toList();
         machine.callsToKill = -1;
         machine.awaitOpening();
         for (PathRow point : points) {
@@ -438,19 +438,19 @@ final class Story {
 
     private boolean help(SimulatedMachine machine) {
         // A mount point cannot be deleted or renamed.
-        if (machine.disk.mountPoint != null && machine.table.count(Obstacle.Reason.NOT_WRITABLE) > 0) {
+        if (machine.disk.mountPoint != null && machine.table.count(Obstacle.OfPlan.NOT_WRITABLE) > 0) {
             team.unplug(machine);
             return true;
         }
         List<PathRow> inTheWay = machine.table
-                .waitingFor(Obstacle.Reason.IGNORED_FILES_IN_THE_WAY)
+                .waitingFor(Obstacle.OfPlan.IGNORED_FILES_IN_THE_WAY)
                 .toList();
-        boolean isHeld = machine.table.count(Obstacle.Reason.HELD_DELETION) > 0;
-        boolean hasSecrets = machine.table.count(Obstacle.Reason.WAS_IGNORED) > 0;
+        boolean isHeld = machine.table.count(Obstacle.OfPlan.HELD_DELETION) > 0;
+        boolean hasSecrets = machine.table.count(Obstacle.OfPlan.WAS_IGNORED) > 0;
         inTheWay.forEach(row -> team.delete(machine, row.path()));
         // A mount point cannot make way for a colleague's file.
         boolean isDiskInTheWay = machine.table
-                .waitingFor(Obstacle.Reason.NOT_WRITABLE)
+                .waitingFor(Obstacle.OfPlan.NOT_WRITABLE)
                 .anyMatch(row -> row.path().equals(machine.disk.mountPoint));
         if (isDiskInTheWay) team.unplug(machine);
         answerHold(machine);
