@@ -17826,8 +17826,8 @@ components:
             type: array
             items:
               type: string
-          description: "By the name of a listed member, the listed groups that admit\
-            \ it too."
+          description: "By the name of a listed member or a writer, the listed groups\
+            \ that admit it too."
         confirmedEpoch:
           type: integer
           format: int64

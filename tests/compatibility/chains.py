@@ -24,7 +24,7 @@ def share_lab(release: Release) -> None:
     for name in ("papers/draft", "papers/outline", "data/raw", "notes"):
         write(lab / name, f"{name} 1\n")
     os.utime(lab / "data/raw", ns=(MODIFIED_NANOS, MODIFIED_NANOS))
-    release.run("mona", "sync", "lab", "--with", "nils,olga", "--readers", "paul", "--wait")
+    release.run("mona", "sync", "lab", "--with", "nils,olga", "--readers", "paul")
     release.run("nils", "sync", "lab", "mona/lab", "--include", "papers", "--wait")
     with release.agent("olga"):
         release.run("olga", "sync", "lab", "mona/lab", "--wait")

@@ -155,7 +155,7 @@ def obstruct_desk(release: Release) -> None:
     for name in ("Readme", "draft", "memo", "dropped/file", "replaced/file"):
         write(abe / name, f"{name} 1\n")
     write(abe / ".fileswarmignore", "*.local\n*.old\n")
-    release.run("abe", "sync", "desk", "--with", "cleo", "--wait")
+    release.run("abe", "sync", "desk", "--with", "cleo")
     release.run("cleo", "sync", "desk", "abe/desk", "--wait")
     for name in ("dropped/notes.local", "replaced/notes.local", "notes.old"):
         write(cleo / name, "only for cleo\n")

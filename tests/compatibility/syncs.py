@@ -9,6 +9,7 @@ A sync decides how many versions it makes of these changes, so the scenario wait
 """
 
 import json
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -38,13 +39,16 @@ def await_text(file: Path, text: str) -> None:
 
 def settle(release: Release, peer: str, name: str) -> None:
     """Returns once the folder is current, and the online members have its changes."""
-    release.run(peer, "sync", name, "--wait")
+    result = release.attempt(peer, "sync", name, "--wait")
+    # Since 0.11.0, the wait fails if no member with the whole folder is online.
+    if result.returncode != 0 and "has your changes yet" not in result.stderr:
+        sys.exit(f"{peer} cannot settle {name}:\n{result.stderr}")
 
 
 def share(release: Release, name: str, files: tuple[str, ...], writers: str, readers: str = "") -> None:
     for file in files:
         write(release.folder("ines") / name / file, f"{file} 1\n")
-    release.run("ines", "sync", name, "--with", writers, *(("--readers", readers) if readers else ()), "--wait")
+    release.run("ines", "sync", name, "--with", writers, *(("--readers", readers) if readers else ()))
     for peer in filter(None, [*writers.split(","), readers]):
         release.run(peer, "sync", name, f"ines/{name}", "--wait")
 

@@ -64,7 +64,7 @@ class PlatformArchitectureTest {
 
         assertThat(String.join(" ", linked))
                 .isEqualTo(
-                        "close closedir dirfd execv fclose fcntl fileno flock fopen ioctl kill lgetxattr lseek lsetxattr open opendir pipe"
+                        "close closedir dirfd execv fclose fcntl fileno flock fopen ioctl kill lgetxattr localtime_r lseek lsetxattr open opendir pipe"
                                 + " posix_fadvise socket statvfs symlink sync_file_range syncfs syscall waitpid");
     }
 

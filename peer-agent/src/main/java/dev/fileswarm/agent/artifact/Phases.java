@@ -13,6 +13,8 @@ final class Phases {
     enum Phase {
         /** Not every subscriber may switch yet. */
         GATED,
+        /** The same, but readers have nothing to wait for. */
+        UNTRIED,
         RELEASED,
         HALTED,
         /** The tag has moved again since the move was read. */
@@ -31,6 +33,7 @@ final class Phases {
         Rollout rollout = tracker.rollout(version.owner(), version.name(), new Reference.Tag(move.name()));
         if (rollout.counter() != move.counter()) return Phase.SUPERSEDED;
         if (rollout.halted()) return Phase.HALTED;
-        return rollout.released() ? Phase.RELEASED : Phase.GATED;
+        if (rollout.released()) return Phase.RELEASED;
+        return rollout.holdsReadersBack() ? Phase.GATED : Phase.UNTRIED;
     }
 }

@@ -68,7 +68,7 @@ final class Resolver {
         this.history = history;
     }
 
-    /** The version to use for a reference: for a tag whose rollout is halted, the move's signed previous version. */
+    /** The version to use for a reference. {@link TagReading} says what a tag means until its rollout is released. */
     ResolvedVersion resolve(Reference reference, TagReading reading) throws AgentException, IOException {
         PeerName owner = ownerOf(reference);
         ArtifactName name = reference.name();
@@ -81,11 +81,14 @@ final class Resolver {
             // A rollback's own version is the last good one.
             boolean isReleased = phase == Phase.RELEASED || move.attributes().containsKey(MoveAttributes.ROLLBACK);
             boolean fallsBack = phase == Phase.HALTED && !isReleased;
-            history.recordHalt(move, fallsBack);
+            history.recordPhase(move, fallsBack, phase == Phase.UNTRIED && !isReleased);
             if (isReleased) history.recordReleased(move, move.version().number());
-            else if (reading == TagReading.RELEASED) return lastGood(new Reference(owner, name, tag), move);
+            else if (reading == TagReading.RELEASED)
+                return lastGood(move).orElseThrow(() -> notReleased(new Reference(owner, name, tag), move.version()));
             if (fallsBack) return fallback(new Reference(owner, name, tag), move);
-            return new ResolvedVersion(ArtifactVersion.of(move.version()), false);
+            ResolvedVersion newest = new ResolvedVersion(ArtifactVersion.of(move.version()), false);
+            boolean waits = reading == TagReading.FOR_READERS && !isReleased && phase != Phase.UNTRIED;
+            return waits ? lastGood(move).orElse(newest) : newest;
         }
     }
 
@@ -128,7 +131,9 @@ final class Resolver {
         VersionHistory.Entry entry = known(owner, name, reference.selector()).orElse(null);
         if (entry == null || entry.removed()) return Optional.empty();
         Long pointedTo = entry.version().number();
-        boolean wantsReleased = reading == TagReading.RELEASED && reference.selector() instanceof Reference.Tag;
+        boolean waits = reading == TagReading.FOR_READERS && !entry.untried() && !entry.halted();
+        boolean wantsReleased = reference.selector() instanceof Reference.Tag
+                && (reading == TagReading.RELEASED || (waits && entry.released() != null));
         Long newest = entry.halted() ? entry.previous() : pointedTo;
         Long number = wantsReleased ? entry.released() : newest;
         if (number == null) return Optional.empty();
@@ -200,15 +205,14 @@ final class Resolver {
     }
 
     /** The history is asked if the signed previous version is removed, or absent because the move returns to it. */
-    private ResolvedVersion lastGood(Reference asked, SignedTag unreleased) throws AgentException, IOException {
+    private Optional<ResolvedVersion> lastGood(SignedTag unreleased) throws AgentException, IOException {
         SignedVersion own = unreleased.version();
         Optional<SignedVersion> found = unlessRemoved(own, unreleased.previous());
         if (found.isEmpty())
             found = unlessRemoved(own, goodVersions.previousAfter(unreleased, GoodVersions.Ahead.NONE));
-        SignedVersion good = found.orElseThrow(() -> notReleased(asked, own));
-        history.recordReleased(unreleased, good.number());
-        return new ResolvedVersion(
-                ArtifactVersion.of(good), false, null, good.number() == own.number() ? null : own.number());
+        found.ifPresent(good -> history.recordReleased(unreleased, good.number()));
+        return found.map(good -> new ResolvedVersion(
+                ArtifactVersion.of(good), false, null, good.number() == own.number() ? null : own.number()));
     }
 
     /** Reads and verifies another version of the same artifact. */

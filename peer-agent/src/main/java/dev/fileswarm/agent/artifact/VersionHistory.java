@@ -56,6 +56,7 @@ final class VersionHistory {
      * @param removed whether the version or tag has since been seen to be gone
      * @param hidden whether the whole artifact was missing, as it is for a machine that is not among its readers
      * @param halted whether the move's rollout was halted when it was last resolved
+     * @param untried whether the rollout then had steps left, and no subscriber to take them
      * @param previous the version to use while it is halted; null for none
      * @param released what the tag means to {@link TagReading#RELEASED}; null if that is unknown or nothing
      */
@@ -65,6 +66,7 @@ final class VersionHistory {
             boolean removed,
             boolean hidden,
             boolean halted,
+            boolean untried,
             @Nullable Long previous,
             @Nullable Long released) {
         /** Whether a tag move with this counter is outdated by what this entry records. */
@@ -82,7 +84,8 @@ final class VersionHistory {
         }
 
         private String toJson(boolean isRemoved, boolean isHidden) {
-            return StoredJson.text(new Entry(version, counter, isRemoved, isHidden, halted, previous, released));
+            return StoredJson.text(
+                    new Entry(version, counter, isRemoved, isHidden, halted, untried, previous, released));
         }
     }
 
@@ -176,18 +179,20 @@ final class VersionHistory {
         }
     }
 
-    /** Records whether the rollout of a move is halted, unless a later move is on record. */
-    synchronized void recordHalt(SignedTag move, boolean halted) {
+    /** Records whether the rollout of a move is halted or untried, unless a later move is on record. */
+    synchronized void recordPhase(SignedTag move, boolean halted, boolean untried) {
         String path = path(move.version(), new Reference.Tag(move.name()));
         Long previous = move.previous().map(Reference.Version::number).orElse(null);
         read(path)
-                .filter(known -> known.counter() == move.counter() && known.halted() != halted)
+                .filter(known ->
+                        known.counter() == move.counter() && (known.halted() != halted || known.untried() != untried))
                 .map(known -> new Entry(
                         known.version(),
                         known.counter(),
                         known.removed(),
                         known.hidden(),
                         halted,
+                        untried,
                         previous,
                         known.released()))
                 .ifPresent(changed -> write(path, StoredJson.text(changed)));
@@ -204,6 +209,7 @@ final class VersionHistory {
                         known.removed(),
                         known.hidden(),
                         known.halted(),
+                        known.untried(),
                         known.previous(),
                         number))
                 .ifPresent(changed -> write(path, StoredJson.text(changed)));
@@ -279,7 +285,8 @@ final class VersionHistory {
         if (entry.version().number() <= bounds.get().lastNumber() && entry.counter() <= lastCounter)
             return Optional.of(StoredJson.text(entry));
         if (entry.counter() == 0) return Optional.empty();
-        return Optional.of(StoredJson.text(new Entry(entry.version(), lastCounter, true, false, false, null, null)));
+        return Optional.of(
+                StoredJson.text(new Entry(entry.version(), lastCounter, true, false, false, false, null, null)));
     }
 
     /** The highest version number on record, removed versions included; 0 for none. */
@@ -338,7 +345,7 @@ final class VersionHistory {
 
     private static String entry(SignedVersion version, long counter, @Nullable Long released) {
         return StoredJson.text(new Entry(
-                ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, false, null, released));
+                ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, false, false, null, released));
     }
 
     private static String path(SignedVersion version, Reference.Selector selector) {

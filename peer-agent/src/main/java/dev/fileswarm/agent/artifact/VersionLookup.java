@@ -49,11 +49,11 @@ public final class VersionLookup {
     }
 
     /**
-     * Resolves and verifies a reference. A tag whose rollout is halted resolves to the previous version. While the tracker is
+     * Resolves and verifies a reference, and reads a tag {@linkplain TagReading#FOR_READERS for readers}. While the tracker is
      * unreachable, returns the last verified answer if there is one.
      */
     public ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
-        return resolve(reference, TagReading.NEWEST);
+        return resolve(reference, TagReading.FOR_READERS);
     }
 
     /** The same, with a choice of what a tag means before its release. */

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.people;
 
 import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import dev.fileswarm.agent.service.LookupService.OfferedFile;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.protocol.content.ContentId;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -47,8 +47,6 @@ final class AmbiguousFiles {
 
     private static String origin(FileRow offer) {
         String owner = "offered by " + offer.owner();
-        return offer.offeredAt() == null
-                ? owner
-                : owner + ", " + TIME.format(offer.offeredAt().atZone(ZoneId.systemDefault()));
+        return offer.offeredAt() == null ? owner : owner + ", " + TIME.format(LocalZone.at(offer.offeredAt()));
     }
 }

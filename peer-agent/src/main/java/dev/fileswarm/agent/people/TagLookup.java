@@ -20,10 +20,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads the {@link TagStatus} of one artifact's tags. */
 @NullMarked
-record TagLookup(TrackerClient tracker, PeerName owner, ArtifactName name) {
+public record TagLookup(TrackerClient tracker, PeerName owner, ArtifactName name) {
     TagStatus status(Reference.Tag tag) throws TrackerException {
-        ArtifactVersion version =
-                unlessMissing(_ -> version(tag)).map(ArtifactVersion::of).orElse(null);
+        ArtifactVersion version = unlessMissing(
+                        _ -> Optional.of(forReaders(tracker, tracker.artifacts().tag(owner, name, tag))))
+                .map(ArtifactVersion::of)
+                .orElse(null);
         Stream<PeerName> writers = unlessMissing(client -> client.artifacts().writers(owner, name)).stream()
                 .flatMap(list -> list.writers().stream())
                 .filter(writer -> writer.lastNumber() == null)
@@ -38,16 +40,22 @@ record TagLookup(TrackerClient tracker, PeerName owner, ArtifactName name) {
                 readers);
     }
 
-    /** Downloads take the previous version while a rollout is halted. */
-    private Optional<SignedVersion> version(Reference.Tag tag) throws TrackerException {
-        SignedTag move = tracker.artifacts().tag(owner, name, tag);
+    /** The version that a download of a move's tag gets. It is not verified, so it serves only for display. */
+    public static SignedVersion forReaders(TrackerClient tracker, SignedTag move) throws TrackerException {
+        SignedVersion own = move.version();
         Optional<Reference.Version> previous = move.previous();
-        if (previous.isPresent()
-                && Strategy.presentIn(move.attributes())
-                && tracker.rollouts().rollout(owner, name, tag).halted())
-            return Optional.of(
-                    tracker.artifacts().version(owner, name, previous.get().number()));
-        return Optional.of(move.version());
+        try {
+            if (previous.isPresent()
+                    && Strategy.presentIn(move.attributes())
+                    && tracker.rollouts()
+                            .rollout(own.owner(), own.name(), new Reference.Tag(move.name()))
+                            .holdsReadersBack())
+                return tracker.artifacts()
+                        .version(own.owner(), own.name(), previous.get().number());
+        } catch (TrackerProblemException e) {
+            if (e.status() != 404) throw e;
+        }
+        return own;
     }
 
     private <T> Optional<T> unlessMissing(TrackerLookups.Query<Optional<T>> query) throws TrackerException {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.push;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -40,7 +41,7 @@ public record FormerVersions(Artifacts artifacts, HeldTrees held, IndexSource in
         try {
             return Optional.of(artifacts
                     .lookup()
-                    .resolve(artifacts.withOwner(target.reference()))
+                    .resolve(artifacts.withOwner(target.reference()), TagReading.NEWEST)
                     .version());
         } catch (AgentException e) {
             if (e.kind() == AgentException.Kind.NOT_FOUND) return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -46,6 +47,19 @@ public interface ReadersService {
     Change add(Reference artifact, String reader) throws AgentException, IOException;
 
     Change remove(Reference artifact, String reader) throws AgentException, IOException;
+
+    /** Fails if one of the readers that are to be removed would go on reading through a group that stays. */
+    static void requireNoGroupAdmits(ReaderList list, List<String> removed) throws AgentException {
+        for (String reader : removed) {
+            List<String> through = list.groupsOf(reader).stream()
+                    .filter(group -> removed.stream().noneMatch(group::equalsIgnoreCase))
+                    .toList();
+            if (!through.isEmpty())
+                throw ErrorCode.USAGE.exception(
+                        reader + " would still read " + list.artifact() + " through " + String.join(" and ", through),
+                        "remove that group too, or first have the operator take the machine out of it");
+        }
+    }
 
     /** Accepts the current readers after the tracker has lost changes, so that pushes work again. Also restores the owner's list of writers. */
     ReaderList confirm(Reference artifact) throws AgentException, IOException;

@@ -60,11 +60,9 @@ public record SyncInvitation(ArtifactId artifact, String tag) {
         return INTRODUCTION + words();
     }
 
-    /** Sends it to the machines that a request has added. A group gets no message. Returns the warnings about who can read the folder, and who was not told. */
+    /** Sends it to the machines that a request has added. A group gets no message. Returns a warning for each machine that was not told. */
     public List<String> announce(AgentService agent, SyncRequest request) throws AgentException, IOException {
         List<String> warnings = new ArrayList<>();
-        if (agent.readers().find(artifact.latest()).isEmpty())
-            warnings.add(artifact + " is public, so every machine can read it");
         for (String member : Stream.concat(request.writers().stream(), request.readers().stream())
                 .distinct()
                 .toList()) {

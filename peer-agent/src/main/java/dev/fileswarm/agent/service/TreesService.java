@@ -168,6 +168,9 @@ public interface TreesService {
      */
     Reference remove(Reference reference, boolean untag) throws AgentException, IOException, InterruptedException;
 
+    /** Ends the guests' links to what {@link #remove} has returned, which history would otherwise go on serving. */
+    void endLinks(Reference removed) throws AgentException, IOException;
+
     /** Works out what fetching the request's tree would do, without changing its target. */
     FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;

@@ -2,8 +2,11 @@ package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.base.model.Fingerprint;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.SyncsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
@@ -14,6 +17,7 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.sync.state.Event;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.tracker.SyncClient;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -123,7 +127,18 @@ public record SyncControls(Syncs syncs, PeopleService people) implements SyncsSe
                         Printable.excerpt(member) + " is neither a writer nor a listed reader of " + sync.artifact(),
                         "check the name; a machine that reads through a group is removed with that group");
         }
-        for (String member : members) {
+        ReaderList list = artifacts
+                .readers()
+                .find(artifact)
+                .orElseThrow(() -> ErrorCode.USAGE.exception(
+                        sync.artifact() + " is public, so every machine would still read it",
+                        Advice.of("make it private first: ")
+                                .command("readers " + ShellWord.of(sync.artifact()) + " add " + owner)));
+        ReadersService.requireNoGroupAdmits(list, members);
+        // The tracker refuses to remove a machine while a listed group admits it.
+        for (String member : members.stream()
+                .sorted(Comparator.comparing(name -> !name.startsWith("@")))
+                .toList()) {
             if (writers.stream().anyMatch(member::equalsIgnoreCase))
                 artifacts.writers().remove(artifact, new PeerName(member));
             if (readers.stream().anyMatch(member::equalsIgnoreCase))

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync;
 
+import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
@@ -202,7 +203,7 @@ final class SyncStart {
 
     /** Fails if the tracker cannot be asked, because a remembered answer may be outdated. */
     private ArtifactVersion readTag() throws AgentException, IOException {
-        ResolvedVersion resolved = parts.artifacts().lookup().resolve(sync.target());
+        ResolvedVersion resolved = parts.artifacts().lookup().resolve(sync.target(), TagReading.NEWEST);
         if (resolved.cached())
             throw ErrorCode.TRACKER_UNREACHABLE.exception(
                     "the tracker cannot be reached", Advice.toRepeat("repeat the command"));
@@ -294,19 +295,24 @@ final class SyncStart {
         return files.get();
     }
 
-    /** A user who names members expects that no other machine can read the folder. */
+    /** A user who begins to send its edits, or who names members, expects that only the members get them. */
     void reviewMembers() throws AgentException {
         List<String> members = Stream.concat(request.writers().stream(), request.readers().stream())
                 .distinct()
                 .toList();
-        if (version == null || members.isEmpty() || hasReaders()) return;
+        if (version == null || (members.isEmpty() && !beginsToSend)) return;
         Review review = new Review(request.allowed());
-        review.add(
-                Kind.PUBLIC,
-                sync.artifact() + " is public, so every machine could read each later edit, not only "
-                        + String.join(", ", members),
-                Advice.of("to make it private first: ")
-                        .command("readers " + ShellWord.of(sync.artifact()) + " add " + members.getFirst()));
+        PeerName owner = sync.artifact().owner();
+        if (!hasReaders())
+            review.add(
+                    Kind.PUBLIC,
+                    sync.artifact() + " is public, so every machine could read each later edit"
+                            + (members.isEmpty() ? "" : ", not only " + String.join(", ", members)),
+                    owner.equals(parts.machine())
+                            ? Advice.of("to make it private first: ")
+                                    .command("readers " + ShellWord.of(sync.artifact()) + " add "
+                                            + (members.isEmpty() ? owner : members.getFirst()))
+                            : Advice.of("ask " + owner + " to make it private first"));
         review.enforce("synced");
     }
 

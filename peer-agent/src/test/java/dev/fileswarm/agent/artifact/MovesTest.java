@@ -382,6 +382,42 @@ class MovesTest {
     }
 
     @Test
+    void readersStayWithTheReleasedVersionWhileSubscribersTryTheNextAlsoWithoutTheTracker() throws Exception {
+        Artifacts ben = agents.agent("ben");
+        push(2, CANARY);
+        for (String phase : List.of("staging", "canary", "paused", "rolling", "outage")) {
+            tracker.rollouts.play(phase.equals("outage") ? Step.OUTAGE : Step.of(phase, "web staged"));
+            assertResolves(ben, 1, null);
+            assertThat(ben.lookup().resolve(MODEL).unreleased()).isEqualTo(2);
+        }
+
+        tracker.rollouts.play(Step.of("released", "web live"));
+        assertResolves(ben, 2, null);
+        phase("outage");
+        assertResolves(ben, 2, null);
+    }
+
+    @Test
+    void readersWaitNeitherForAbsentSubscribersNorForATagsFirstRelease() throws Exception {
+        Artifacts ben = agents.agent("ben");
+        push(2, CANARY);
+        anna.moves().startRollout(Reference.parse("anna/model:v2"), new Reference.Tag("new"), CANARY);
+        phase("staging");
+        assertResolves(ben, 2, null);
+        phase("outage");
+        assertResolves(ben, 2, null);
+
+        for (Step step : List.of(Step.of("canary", "web staged"), Step.OUTAGE)) {
+            tracker.rollouts.play(step);
+            assertThat(ben.lookup()
+                            .resolve(Reference.parse("anna/model:new"))
+                            .version()
+                            .number())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
     void theTargetOfARunningRollbackCountsAsReleased() throws Exception {
         push(2, new Strategy(null, false, "1", false));
         rollBack();

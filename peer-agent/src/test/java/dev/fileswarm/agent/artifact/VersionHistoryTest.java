@@ -74,11 +74,11 @@ class VersionHistoryTest {
             history.record(later);
             String recorded = catalogue.values("").toString();
 
-            history.recordHalt(earlier, /* halted= */ true);
+            history.recordPhase(earlier, /* halted= */ true, /* untried= */ false);
             history.recordReleased(earlier, 1);
             assertThat(catalogue.values("")).hasToString(recorded);
 
-            history.recordHalt(later, /* halted= */ true);
+            history.recordPhase(later, /* halted= */ true, /* untried= */ false);
             assertThat(catalogue.values("")).doesNotHaveToString(recorded);
         }
     }

@@ -140,7 +140,7 @@ class JsonPageTest {
             Path notes = Files.createDirectory(folder.resolve("notes"));
             Files.writeString(notes.resolve("todo"), "1");
             check(anna, "sync", notes.toString(), "--dry-run");
-            check(anna, "sync", notes.toString(), "--wait");
+            check(anna, "sync", notes.toString());
             check(anna, "withdraw", notes.toString());
             check(anna, "writers", "model");
             check(anna, "readers", "model");

@@ -50,7 +50,9 @@ abstract class SyncFixture extends WatchFixture {
 
     void share(List<String> writers, List<String> readers) throws Exception {
         for (String machine : TEAM) trees(machine);
-        anna().sync(new SyncRequest(docs.toString(), PushTarget.parse("docs"), writers, readers, false), NOBODY);
+        SyncRequest request = new SyncRequest(docs.toString(), PushTarget.parse("docs"), writers, readers, false);
+        boolean followsPublicWatch = anna().watches().stream().anyMatch(watch -> watch.sync() == null);
+        anna().sync(followsPublicWatch ? request.allowing(List.of("public")) : request, NOBODY);
         await().until(() -> anna().resolve(Reference.parse(DOCS)).version().completeCopies() > 0
                 || statusOf("anna").version() == 1);
     }

@@ -37,7 +37,8 @@ final class FakeReaders {
         List<?> names = namesOf(owner, name);
         Map<String, List<String>> alsoThrough = new HashMap<>();
         groups.forEach((machine, group) -> {
-            if (names.contains(machine) && names.contains(group)) alsoThrough.put(machine, List.of(group));
+            boolean isListed = names.contains(machine) || tracker.artifacts.isWriter(owner, name, machine);
+            if (isListed && names.contains(group)) alsoThrough.put(machine, List.of(group));
         });
         return Map.of(
                 "alsoThrough",

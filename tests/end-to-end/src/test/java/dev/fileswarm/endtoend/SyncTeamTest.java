@@ -114,9 +114,9 @@ class SyncTeamTest {
             anna.run("sync", lab.toString(), "--with", "ben").expect(0);
             Instant then = Instant.now();
             Files.move(lab.resolve("papers"), lab.resolve("articles"));
-            anna.run("sync", lab.toString(), "--wait").expect(0);
+            anna.run("sync", lab.toString(), "--wait").expect(1); // published, but Ben has not joined
             Files.delete(lab.resolve("articles/gone.md"));
-            anna.run("sync", lab.toString(), "--wait").expect(0);
+            anna.run("sync", lab.toString(), "--wait").expect(1);
             ben.run("sync", bens.toString(), "anna/lab", "--include", "/articles", "--wait")
                     .expect(0);
 

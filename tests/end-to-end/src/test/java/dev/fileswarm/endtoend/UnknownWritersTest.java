@@ -74,7 +74,8 @@ class UnknownWritersTest {
                 network.home("lena")
                         .run("sync", source.toString(), "lena/notes", "--with", "lars", "--allow", "public")
                         .expect(0);
-                lars.run("sync", synced.toString(), "lena/notes", "--wait").expect(0);
+                lars.run("sync", synced.toString(), "lena/notes", "--allow", "public", "--wait")
+                        .expect(0);
                 Files.writeString(trouble, "exit 1");
                 Files.writeString(source.resolve("notes.txt"), "third");
                 await().atMost(Fileswarm.TIMEOUT)

@@ -41,6 +41,10 @@ public final class Audience {
                 .toList();
     }
 
+    Stream<String> writerNames() {
+        return writers.stream().filter(writer -> writer.lastNumber() == null).map(Writer::name);
+    }
+
     boolean admitsWriterKey(String key) {
         return writers.stream().anyMatch(writer -> writer.admitsKey(key));
     }

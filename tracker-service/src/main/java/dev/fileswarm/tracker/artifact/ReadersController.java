@@ -84,7 +84,11 @@ class ReadersController {
     @GetMapping("/readers")
     ReadersView get(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
         ArtifactId id = ArtifactIds.of(owner, name);
-        return ReadersView.of(id, visibleList(caller, id), peers);
+        return viewOf(id, visibleList(caller, id));
+    }
+
+    private ReadersView viewOf(ArtifactId id, ReadersDocument list) {
+        return ReadersView.of(id, list, readAccess.audienceOf(id), peers);
     }
 
     @Operation(
@@ -104,10 +108,7 @@ class ReadersController {
         Optional<ReadersDocument> repeated = !caller.is(owner) && writeAccess.mayWrite(caller, id)
                 ? readAccess.audienceOf(id).list().filter(request::matches)
                 : Optional.empty();
-        return ReadersView.of(
-                id,
-                repeated.orElseGet(() -> readers.replace(ownerForChange(caller, id), id, request.readers())),
-                peers);
+        return viewOf(id, repeated.orElseGet(() -> readers.replace(ownerForChange(caller, id), id, request.readers())));
     }
 
     @Operation(
@@ -124,7 +125,7 @@ class ReadersController {
                     String reader,
             Caller caller) {
         ArtifactId id = ArtifactIds.of(owner, name);
-        return ReadersView.of(id, readers.add(ownerForChange(caller, id), id, reader), peers);
+        return viewOf(id, readers.add(ownerForChange(caller, id), id, reader));
     }
 
     @Operation(
@@ -151,7 +152,7 @@ class ReadersController {
                     boolean entryOnly,
             Caller caller) {
         ArtifactId id = ArtifactIds.of(owner, name);
-        return ReadersView.of(id, readers.remove(ownerForChange(caller, id), id, reader, entryOnly), peers);
+        return viewOf(id, readers.remove(ownerForChange(caller, id), id, reader, entryOnly));
     }
 
     @Operation(
@@ -169,7 +170,7 @@ class ReadersController {
     @PostMapping("/reader-confirmations")
     ReadersView confirm(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
         ArtifactId id = ArtifactIds.of(owner, name);
-        return ReadersView.of(id, readers.confirm(ownerForChange(caller, id), id), peers);
+        return viewOf(id, readers.confirm(ownerForChange(caller, id), id));
     }
 
     @Operation(

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Readers", description = "Who may read a private artifact, besides its owner and writers.")
@@ -33,7 +34,8 @@ record ReadersView(
         @Schema(description = "The epoch that the last confirmation started.") @Nullable
         Long confirmedEpoch,
 
-        @Schema(description = "By the name of a listed member, the listed groups that admit it too.") @Nullable
+        @Schema(description = "By the name of a listed member or a writer, the listed groups that admit it too.")
+        @Nullable
         Map<String, List<String>> alsoThrough) {
 
     @Schema(name = "Reader")
@@ -51,10 +53,11 @@ record ReadersView(
                             "Whether it admits no member: the group is empty, or the name no longer has that key.")
             boolean stale) {}
 
-    static ReadersView of(ArtifactId id, ReadersDocument list, Peers peers) {
-        Collection<PeerInfo> named = peers.findAll(list.readers().stream()
-                        .filter(reader -> !reader.isGroup())
-                        .map(reader -> new PeerName(reader.name()))
+    static ReadersView of(ArtifactId id, ReadersDocument list, Audience audience, Peers peers) {
+        Stream<String> listed =
+                list.readers().stream().filter(reader -> !reader.isGroup()).map(Reader::name);
+        Collection<PeerInfo> named = peers.findAll(Stream.concat(listed, audience.writerNames())
+                        .map(PeerName::new)
                         .toList())
                 .values();
         List<Entry> entries = list.readers().stream()

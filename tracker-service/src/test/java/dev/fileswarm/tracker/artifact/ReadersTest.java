@@ -117,6 +117,17 @@ class ReadersTest {
     }
 
     @Test
+    void the_list_names_the_listed_groups_of_a_writer() {
+        String group = "@" + ben.name();
+        operator()
+                .send("PUT", "/api/v1/members/" + ben.name() + "/groups/" + ben.name(), null)
+                .is(204);
+        setWriters(1, ben);
+
+        assertThat(setReaders(group).at("/alsoThrough/" + ben.name() + "/0")).isEqualTo(group);
+    }
+
+    @Test
     void a_removal_that_would_end_no_access_is_refused_unless_only_the_entry_is_meant() {
         String group = "@" + ben.name();
         String entry = model + "/readers/" + ben.name();

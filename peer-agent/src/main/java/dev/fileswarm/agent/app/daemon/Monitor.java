@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
+import dev.fileswarm.agent.people.TagLookup;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.Upload;
@@ -20,9 +21,12 @@ import dev.fileswarm.agent.service.gateway.GatewayUsage;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.RolloutClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -32,6 +36,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +94,16 @@ record Monitor(
 
     @Override
     public List<ArtifactVersion> artifacts() throws AgentException {
-        return TrackerProblems.explaining(() -> tracker.artifacts().latest(null, null, Integer.MAX_VALUE).stream()
-                .map(ArtifactVersion::of)
-                .toList());
+        return TrackerProblems.explaining(() -> {
+            List<ArtifactVersion> versions = new ArrayList<>();
+            for (ArtifactClient.Artifact artifact :
+                    Page.all(after -> tracker.artifacts().list(null, null, null, after, Page.MAX_LIMIT))) {
+                SignedTag latest = artifact.latest();
+                SignedVersion shown = latest == null ? artifact.newest() : TagLookup.forReaders(tracker, latest);
+                if (shown != null) versions.add(ArtifactVersion.of(shown));
+            }
+            return versions;
+        });
     }
 
     @Override

@@ -286,6 +286,12 @@ record Trees(
     }
 
     @Override
+    public void endLinks(Reference removed) {
+        links.endLinksTo(removed.artifact(), removed.selector());
+        links.review(removed.artifact());
+    }
+
+    @Override
     public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return indexes.lookUp(version, options, LossWatch.ofIndex(lostVersions, version, listener))

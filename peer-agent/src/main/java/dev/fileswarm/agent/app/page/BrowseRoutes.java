@@ -59,7 +59,11 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         }
     }
 
-    record Artifact(List<ArtifactVersion> versions, List<ArtifactTag> tags) {}
+    /** @param current the number of the version that a download of {@code latest} gets; null for none */
+    record Artifact(
+            List<ArtifactVersion> versions,
+            List<ArtifactTag> tags,
+            @Nullable Long current) {}
 
     record Readers(boolean isPrivate, List<String> names) {}
 
@@ -116,7 +120,16 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         Reference artifact = UserInput.reference(name);
         return new Artifact(
                 agent.trees().versions(artifact, Integer.MAX_VALUE),
-                agent.trees().tags(artifact));
+                agent.trees().tags(artifact),
+                currentOf(artifact));
+    }
+
+    private @Nullable Long currentOf(Reference artifact) throws IOException, InterruptedException {
+        try {
+            return agent.trees().resolve(artifact).version().number();
+        } catch (AgentException e) {
+            return null; // the page still lists the versions
+        }
     }
 
     private List<TreeListing.Child> tree(TreeQuery query) throws AgentException, IOException, InterruptedException {

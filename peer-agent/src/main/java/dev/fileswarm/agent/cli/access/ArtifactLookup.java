@@ -208,7 +208,7 @@ public final class ArtifactLookup {
         }
     }
 
-    /** Like {@link #resolve}, but a tag means its last good version until its rollout is released. */
+    /** Like {@link #resolve}, but a tag never means a version that is not released. */
     public ArtifactVersion resolveReleased(AgentService agent, Reference reference)
             throws AgentException, IOException, InterruptedException {
         if (reference.selector() instanceof Reference.Version)
@@ -235,7 +235,8 @@ public final class ArtifactLookup {
             invocation
                     .output()
                     .note("v" + resolved.unreleased() + " is not released; using the last good version, "
-                            + resolved.version().reference());
+                            + resolved.version().reference() + "; to use the new one, name it: "
+                            + resolved.version().artifact().at(new Reference.Version(resolved.unreleased())));
         }
         return resolved.version();
     }

@@ -3,9 +3,9 @@ package dev.fileswarm.agent.cli.output;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
 
@@ -45,7 +45,7 @@ public final class LogLines extends EncoderBase<ILoggingEvent> {
                         + event.getThrowableProxy().getMessage() + ")";
         String text = event.getFormattedMessage() + cause;
         if (json) return JsonLine.of("warning", Map.of("message", text));
-        String time = TIME.format(Instant.ofEpochMilli(event.getTimeStamp()).atZone(ZoneId.systemDefault()));
+        String time = TIME.format(LocalZone.at(Instant.ofEpochMilli(event.getTimeStamp())));
         return "%s %-5s %s".formatted(time, event.getLevel(), Printable.of(text));
     }
 }

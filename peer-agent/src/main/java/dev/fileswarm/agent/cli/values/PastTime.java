@@ -12,6 +12,7 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,22 +27,22 @@ public final class PastTime {
 
     private PastTime() {}
 
-    /** Takes the user's present time and zone. */
-    public static Instant parse(String option, String text, ZonedDateTime now) {
-        Instant time = read(option, text, now);
-        if (time.isAfter(now.toInstant().plus(Duration.ofDays(1))))
+    /** @param zone gives the user's local time of an instant */
+    public static Instant parse(String option, String text, Instant now, Function<Instant, ZonedDateTime> zone) {
+        Instant time = read(option, text, zone.apply(now), zone);
+        if (time.isAfter(now.plus(Duration.ofDays(1))))
             throw CommandFailure.usage(
                     option + " " + Printable.excerpt(text) + " lies in the future", "check the date and the time");
         return time;
     }
 
-    private static Instant read(String option, String text, ZonedDateTime now) {
+    private static Instant read(String option, String text, ZonedDateTime now, Function<Instant, ZonedDateTime> zone) {
         String lower = text.strip().toLowerCase(Locale.ROOT).replaceFirst("\\s+ago$", "");
         Matcher parts = DAY_AND_TIME.matcher(lower);
         try {
             // A bare number could be a year, a version or seconds.
             if (!lower.matches("\\d*")) {
-                if (parts.matches()) return at(parts.group("day"), parts.group("time"), now);
+                if (parts.matches()) return at(parts.group("day"), parts.group("time"), now, zone);
                 if (lower.matches("\\d{4}-.*"))
                     return OffsetDateTime.parse(text.strip().replaceFirst(" ", "T"))
                             .toInstant();
@@ -55,7 +56,8 @@ public final class PastTime {
                 "use a date, a time or a duration, such as 2027-01-05, '2027-01-05 14:30', 14:30, tuesday, yesterday or 3h");
     }
 
-    private static Instant at(@Nullable String day, @Nullable String time, ZonedDateTime now) {
+    private static Instant at(
+            @Nullable String day, @Nullable String time, ZonedDateTime now, Function<Instant, ZonedDateTime> zone) {
         LocalDate date = day == null ? now.toLocalDate() : dateOf(day, now.toLocalDate());
         LocalTime clock = time == null ? LocalTime.MAX : LocalTime.parse(time.indexOf(':') == 1 ? "0" + time : time);
         // Listings show whole seconds, and a time that is copied from one means that row.
@@ -64,7 +66,9 @@ public final class PastTime {
         ZonedDateTime moment = date.atTime(clock).atZone(now.getZone());
         boolean isAhead = time != null && moment.withNano(0).isAfter(now);
         if (date.isAfter(now.toLocalDate()) || (isAhead && day != null)) return Instant.MAX;
-        return (isAhead ? moment.minusDays(1) : moment).toInstant();
+        ZonedDateTime meant = isAhead ? moment.minusDays(1) : moment;
+        // The present zone may be only an offset, and summer time may have begun or ended since.
+        return meant.withZoneSameLocal(zone.apply(meant.toInstant()).getZone()).toInstant();
     }
 
     private static LocalDate dateOf(String day, LocalDate today) {

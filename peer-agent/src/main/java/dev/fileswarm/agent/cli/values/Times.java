@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -59,7 +59,7 @@ public final class Times {
     /** @param instant ISO 8601; what is none, in a file that somebody has changed, stays as it is */
     public static String local(String instant) {
         try {
-            return LOCAL.format(Instant.parse(instant).atZone(ZoneId.systemDefault()));
+            return LOCAL.format(LocalZone.at(Instant.parse(instant)));
         } catch (DateTimeException e) {
             return instant;
         }

@@ -224,8 +224,8 @@ public final class LostVersions implements Losses, AutoCloseable {
         if (choice == null) return Optional.empty();
         Reference tag = tree.artifact().latest().withSelector(new Reference.Tag(choice.tag()));
         try {
-            return Optional.of(lookup.resolve(tag, choice.released() ? TagReading.RELEASED : TagReading.NEWEST)
-                    .version());
+            return Optional.of(
+                    lookup.resolve(tag, TagReading.of(choice.released())).version());
         } catch (AgentException | IOException e) {
             log.info("the download stays with {}: {}", tree.reference(), e.getMessage());
             return Optional.empty();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param trusted the members whose imports and mirrors are served under their names on the Hugging Face hub, in order of precedence
  * @param fingerprints the keys that some of the trusted members must have
  * @param privateArtifacts the private artifacts that are served to all clients
- * @param released whether a tag means its last good version until its rollout is released
+ * @param released whether a tag never means a version that is not released
  */
 public record GatewaySettings(
         InetAddress bind,

@@ -110,7 +110,7 @@ public final class GuestLinkSubjects {
         for (GuestLinkRecord link : store.live()) {
             if (link.tree() == null || !link.tree().version().artifact().equals(artifact)) continue;
             try {
-                resolve(link, TagReading.NEWEST);
+                resolve(link, TagReading.FOR_READERS);
             } catch (AgentException | IOException e) {
                 log.info("cannot check {}: {}", link.name(), e.getMessage());
                 return;

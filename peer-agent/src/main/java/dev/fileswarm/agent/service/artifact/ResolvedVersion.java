@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cached true if the tracker was unreachable and this is the last verified answer, which may be outdated
  * @param halted the number of the tag's own version if its rollout is halted, so that {@code version} is the previous one
- * @param unreleased the number of the tag's own version if it was passed over because only a released one was wanted
+ * @param unreleased the number of the tag's own version if it was passed over because it is not released
  */
 @NullMarked
 public record ResolvedVersion(

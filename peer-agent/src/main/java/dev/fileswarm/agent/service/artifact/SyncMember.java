@@ -53,12 +53,6 @@ public record SyncMember(
         return state.words;
     }
 
-    /** Whether it is online, and lacks a version because it is paused, has stopped or gives a reason. */
-    public boolean isHeldUp(long wanted) {
-        return version < wanted
-                && (state == State.PAUSED || state == State.STOPPED || (state == State.BEHIND && reason != null));
-    }
-
     /** Whether it lacks a version, and will get that without anything else happening. */
     public boolean isFetching(long wanted) {
         return state == State.BEHIND && reason == null && version < wanted;

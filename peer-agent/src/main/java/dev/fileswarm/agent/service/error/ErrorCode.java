@@ -126,7 +126,9 @@ public enum ErrorCode {
     TREE_TOO_LARGE(Kind.FAILED, "The folder or version exceeds a limit"),
     EMPTY_PUSH(Kind.FAILED, "The push or move would leave the tag with no files or no bytes"),
     UNSAFE_PUSH(Kind.FAILED, "The [review](review.md) has stopped the command"),
-    NOT_CURRENT(Kind.FAILED, "With `--if-current`, the folder does not include the tag's version"),
+    NOT_CURRENT(
+            Kind.FAILED,
+            "With `--if-current`, the folder does not include the tag's version. With `sync --wait`, it is not current, or no member has its changes"),
     PRIVATE_FILES(Kind.FAILED, "Files of a private artifact or repository would get other readers"),
 
     // Downloads

@@ -50,7 +50,7 @@ public record ReaderList(
         if (earlierEpochs != null) earlierEpochs.forEach(earlier -> Required.field("earlierEpochs", earlier));
     }
 
-    /** The listed groups that a listed machine is in. */
+    /** The listed groups that a listed machine or a writer is in. */
     public List<String> groupsOf(String machine) {
         return alsoThrough == null
                 ? List.of()

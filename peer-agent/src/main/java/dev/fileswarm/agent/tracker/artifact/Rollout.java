@@ -100,6 +100,11 @@ public record Rollout(
         return phase == Phase.RELEASED;
     }
 
+    /** Whether readers stay with the last good version. A rollout without subscribers would keep them there for ever. */
+    public boolean holdsReadersBack() {
+        return !rollback && !released() && (halted() || subscribers > 0);
+    }
+
     public boolean complete() {
         return status == RolloutStatus.COMPLETE;
     }

@@ -13,6 +13,10 @@ class PastTimeTest {
     /** A Wednesday. */
     private static final ZonedDateTime NOW = ZonedDateTime.parse("2027-01-06T10:00:00+01:00[Europe/Berlin]");
 
+    private static Instant parse(String text) {
+        return PastTime.parse("--at", text, NOW.toInstant(), instant -> instant.atZone(NOW.getZone()));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "2027-01-05, 2027-01-05T22:59:59.999999999Z",
@@ -29,7 +33,7 @@ class PastTimeTest {
         "2 days ago, 2027-01-04T09:00:00Z"
     })
     void a_time_is_read_in_the_users_zone(String text, Instant meant) {
-        assertThat(PastTime.parse("--at", text, NOW)).isEqualTo(meant);
+        assertThat(parse(text)).isEqualTo(meant);
     }
 
     @ParameterizedTest
@@ -44,8 +48,6 @@ class PastTimeTest {
         "today 11:00, future"
     })
     void anything_else_is_refused(String text, String cause) {
-        assertThatThrownBy(() -> PastTime.parse("--at", text, NOW))
-                .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining(cause);
+        assertThatThrownBy(() -> parse(text)).isInstanceOf(CommandFailure.class).hasMessageContaining(cause);
     }
 }

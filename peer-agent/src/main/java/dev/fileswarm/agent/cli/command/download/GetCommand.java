@@ -22,6 +22,7 @@ import dev.fileswarm.agent.cli.values.PastTime;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -35,8 +36,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  fileswarm get big.iso",
             "  fileswarm get a.csv b.csv '*.jpg' --into data",
-            "  fileswarm get anna/model --released --into /srv --seed",
+            "  fileswarm get anna/model --into /srv --seed",
             "  fileswarm get anna/model:v3 --include '*.json'",
             "  fileswarm get anna/docs/protocols/blot.md",
             "  fileswarm get anna/paper:v3/draft.md --into paper --force",
@@ -244,9 +244,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         refuseIf(operands.size() > 1, "--at", "several files");
         refuseIf(options.released, "--at", "--released");
         PastOperand past = PastOperand.resolve(
-                invocation(),
-                operands.getFirst(),
-                PastTime.parse("--at", time, ZonedDateTime.now(ZoneId.systemDefault())));
+                invocation(), operands.getFirst(), PastTime.parse("--at", time, Instant.now(), LocalZone::at));
         past.announce(output());
         at = null;
         operands = List.of(past.reference());

@@ -63,7 +63,9 @@ final class GetOptions {
     @Option(names = "--history", description = "Restore from history, which needs no tracker.")
     boolean history;
 
-    @Option(names = "--released", description = "For a tag, take the last good version until a new one is released.")
+    @Option(
+            names = "--released",
+            description = "For a tag, take only a released version, even if the tag has no subscribers.")
     boolean released;
 
     @Option(

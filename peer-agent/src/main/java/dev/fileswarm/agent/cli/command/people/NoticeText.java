@@ -4,11 +4,11 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.event.NoticeLines;
-import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
@@ -44,9 +44,9 @@ public final class NoticeText {
     }
 
     private static String timeOf(NoticeEntry entry) {
-        ZonedDateTime at = (entry.notice() instanceof Notice.Message message ? message.sentAt() : entry.at())
-                .atZone(ZoneId.systemDefault());
-        boolean isToday = at.toLocalDate().equals(LocalDate.now(ZoneId.systemDefault()));
+        ZonedDateTime at =
+                LocalZone.at(entry.notice() instanceof Notice.Message message ? message.sentAt() : entry.at());
+        boolean isToday = at.toLocalDate().equals(LocalZone.at(Instant.now()).toLocalDate());
         return (isToday ? TODAY : EARLIER).format(at);
     }
 }

@@ -74,7 +74,13 @@ public final class RollbackCommand extends Command {
                         .attributes())
                 != SyncMark.NONE;
         boolean isChained = agent.trees().followsChain(request);
-        if (!isChained) TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
+        // The syncs of the tag would wait for ever for a version without a source.
+        if (!isChained)
+            TagMoves.provideSource(
+                    invocation(),
+                    agent,
+                    target,
+                    isSynced ? TagMoves.WithoutSource.FAIL : TagMoves.WithoutSource.ASK_OR_MOVE);
         TagChange change = agent.trees().rollBack(request, further);
         // The members of a sync fetch the files by themselves.
         if (isChained && !isSynced) serve(agent, change.version(), target);

@@ -79,6 +79,9 @@ public final class RolloutCommand extends CommandGroup {
                 description = "Move the tag even if the version has no data and the tag's version has some.")
         boolean allowEmpty;
 
+        @Option(names = "--allow-no-source", description = "Move the tag even if no online machine has the version.")
+        boolean allowNoSource;
+
         @Override
         protected Optional<Effect> effect() {
             return Optional.of(TagMoves.effectOn(name));
@@ -100,7 +103,8 @@ public final class RolloutCommand extends CommandGroup {
             RolloutRequest request = new RolloutRequest(version, tag, options.strategy());
             AgentService agent = agent().start();
             agent.trees().checkRollout(request);
-            TagMoves.provideSource(invocation(), agent, request.reference(), /* isRequired= */ false);
+            TagMoves.provideSource(
+                    invocation(), agent, request.reference(), TagMoves.WithoutSource.allowedIf(allowNoSource));
             TagChange change = agent.trees().startRollout(request, allowEmpty);
             RolloutId id = RolloutId.of(change.version(), tag, change.counter());
             Map<String, @Nullable Object> fields =

@@ -42,13 +42,22 @@ public final class TagMoves {
         return Effect.shownBy("the tag has moved", "versions", typed.replaceFirst(":.*", ""));
     }
 
-    /**
-     * Makes sure that a version has a source before a tag moves to it, or asks a person. Returns whether this machine has become that source.
-     *
-     * @param isRequired whether to fail instead of asking, since the syncs of that tag would wait for the version for ever
-     */
+    /** What a move does if its version has no source. */
+    public enum WithoutSource {
+        FAIL,
+        ASK_OR_FAIL,
+        /** For a rollback, which also stops the spread of a bad version. */
+        ASK_OR_MOVE,
+        MOVE;
+
+        public static WithoutSource allowedIf(boolean isAllowed) {
+            return isAllowed ? MOVE : ASK_OR_FAIL;
+        }
+    }
+
+    /** Makes sure that a version has a source before a tag moves to it. Returns whether this machine has become that source. */
     public static boolean provideSource(
-            Invocation invocation, AgentService agent, Reference reference, boolean isRequired)
+            Invocation invocation, AgentService agent, Reference reference, WithoutSource otherwise)
             throws AgentException, IOException, InterruptedException {
         Revival revival = agent.history().revive(reference, event -> {
             if (!invocation.output().isJson()) new AgentReporter(invocation.output()).on(event);
@@ -66,11 +75,16 @@ public final class TagMoves {
                     .note(version.reference() + " has no source, and this machine cannot rebuild it; "
                             + version.pushedBy() + " has pushed it, and may have it in history");
             Confirmation confirmation = new Confirmation(invocation);
-            if (isRequired || (confirmation.isInteractive() && !confirmation.ask("Move the tag anyway?")))
+            boolean isRequired = otherwise == WithoutSource.FAIL;
+            boolean asks = !isRequired && otherwise != WithoutSource.MOVE && confirmation.isInteractive();
+            if (asks ? !confirmation.ask("Move the tag anyway?") : isRequired || otherwise == WithoutSource.ASK_OR_FAIL)
                 throw new CommandFailure(
-                        isRequired ? ErrorCode.NO_SOURCE : ErrorCode.NOT_CONFIRMED,
+                        asks ? ErrorCode.NOT_CONFIRMED : ErrorCode.NO_SOURCE,
                         "the tag has not moved",
-                        "run this command on a machine that has had the version, or choose another");
+                        "run this command on a machine that has had the version, or choose another"
+                                + (otherwise == WithoutSource.ASK_OR_FAIL
+                                        ? "; to go on anyway, add --allow-no-source"
+                                        : ""));
         }
         return revival.outcome() == Revival.Outcome.REBUILT;
     }

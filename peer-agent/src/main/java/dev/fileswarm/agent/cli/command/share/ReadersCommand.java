@@ -181,18 +181,13 @@ public final class ReadersCommand extends Command {
                 throw CommandFailure.usage(
                         reader + " is a writer of " + artifact + ", and writers can always read it",
                         Advice.of("first run: ").command("writers " + ShellWord.of(artifact) + " remove " + reader));
-            List<String> through =
-                    list.groupsOf(reader).stream().filter(groups::contains).toList();
-            if (!through.isEmpty())
-                throw CommandFailure.usage(
-                        reader + " would still read " + artifact + " through " + String.join(" and ", through),
-                        "remove that group too, or first have the operator take the machine out of it");
             if (!groups.isEmpty() && listed.stream().noneMatch(reader::equalsIgnoreCase))
                 throw CommandFailure.usage(
                         reader + " is not on the list, and may read " + artifact + " through "
                                 + String.join(" or ", groups),
                         "check the name, remove that group, or have the operator take the machine out of it");
         }
+        ReadersService.requireNoGroupAdmits(list, named);
     }
 
     private void report(Reference artifact, List<ReadersService.Change> changes) {

@@ -20,6 +20,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -33,9 +35,9 @@ import picocli.CommandLine.Parameters;
         description = "Remove one of your versions, or a whole artifact, from the tracker",
         footer = {
             "",
-            "Pushed and downloaded files stay where they are; snapshots and this machine's history of them are deleted. A number is never used again.",
+            "Pushed and downloaded files stay where they are, and so does this machine's history of them. Snapshots are deleted. A number is never used again.",
             "To stop offering a file, or to stop serving an artifact without removing it, use withdraw.",
-            "--keep spares versions that are tagged, live on a subscriber, being fetched, or the target of a rollback, and leaves history alone.",
+            "--keep spares versions that are tagged, live on a subscriber, being fetched, or the target of a rollback.",
             "",
             "Examples:",
             "  fileswarm rm model:v3",
@@ -49,6 +51,9 @@ public final class RmCommand extends Command {
 
     @Option(names = "--force", description = "Remove a version even if it is tagged, together with its tags.")
     boolean force;
+
+    @Option(names = "--forget", description = "Also erase this machine's history of the artifact or version.")
+    boolean forget;
 
     @Option(names = "--keep", paramLabel = "N", description = "Remove old versions, and keep the N newest.")
     @Nullable
@@ -119,7 +124,8 @@ public final class RmCommand extends Command {
         boolean mayBeMistaken = !yes && surroundings().answers().isPerson() && isOffered();
         List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
-        if (!willBeRefused && !yes) new Confirmation(invocation()).beforeRemoval(parsed + extent);
+        if (!willBeRefused && !yes && surroundings().answers().isPerson())
+            new Confirmation(invocation()).beforeRemoval(parsed + extent + describeLoss(parsed));
         GuestLinkRows links = GuestLinkRows.read(invocation());
         String removed = agent().call(agent -> removeWithHistory(agent, parsed));
         links.noteEnded(invocation());
@@ -132,29 +138,45 @@ public final class RmCommand extends Command {
         return ExitStatus.OK;
     }
 
+    /** Continues the question with what may exist nowhere else. */
+    private String describeLoss(Reference target) throws AgentException, IOException, InterruptedException {
+        Reference full = new Reference(
+                Objects.requireNonNullElse(target.owner(), member().requireName()), target.name(), target.selector());
+        List<Reference> last = agent().call(agent -> agent.trees().lastCopies(List.of(full.toString())));
+        String copies = last.stream().map(Reference::toString).sorted().collect(Collectors.joining(", "));
+        return (last.isEmpty() ? "" : ", delete the only known copy of " + copies)
+                + (forget ? ", and erase this machine's history, which may have the only copy of earlier files" : "");
+    }
+
+    private static boolean isInHistory(AgentService agent, Reference target) throws AgentException, IOException {
+        return agent.history().versions(target).stream()
+                .anyMatch(held -> !(target.selector() instanceof Reference.Version version)
+                        || version.number() == held.version().number());
+    }
+
+    private static Advice toErase(Reference target) {
+        return Advice.of("this machine's history still has it; to erase that: ")
+                .command("withdraw --forget " + ShellWord.of(target));
+    }
+
     private String removeWithHistory(AgentService agent, Reference target)
             throws AgentException, IOException, InterruptedException {
         try {
             Reference removed = agent.trees().remove(target, force);
-            agent.history().forget(removed);
+            if (forget) agent.history().forget(removed);
+            else agent.trees().endLinks(removed);
+            if (!forget && isInHistory(agent, removed)) output().note(toErase(removed));
             return removed.toString();
         } catch (AgentException e) {
-            boolean isInHistory = e.kind() == AgentException.Kind.NOT_FOUND
-                    && agent.history().versions(target).stream()
-                            .anyMatch(held -> !(target.selector() instanceof Reference.Version version)
-                                    || version.number() == held.version().number());
-            throw isInHistory
-                    ? e.reworded(
-                            e.getMessage(),
-                            Advice.of("this machine's history still has it; to erase that: ")
-                                    .command("withdraw --forget " + ShellWord.of(target)))
-                    : e;
+            if (e.kind() != AgentException.Kind.NOT_FOUND || !isInHistory(agent, target)) throw e;
+            throw e.reworded(e.getMessage(), toErase(target));
         }
     }
 
     private ExitStatus removeOld(Reference artifact, int newest)
             throws AgentException, IOException, InterruptedException {
         Pruning.requireValid(newest);
+        if (forget) throw CommandFailure.usage("--keep leaves history alone", "leave out --forget");
         if (force) throw CommandFailure.usage("--keep never removes a tagged version", "leave out --force");
         if (reference.contains(":"))
             throw CommandFailure.usage(

@@ -225,11 +225,7 @@ public final class SyncCommand extends Command {
         List<String> names = ReaderOptions.parse(removed);
         if (!names.isEmpty()) agent.syncs().remove(folder, names);
         List<SyncMember> members = agent.syncs().members(folder);
-        for (String gone : names) {
-            if (members.stream().anyMatch(member -> member.name().equalsIgnoreCase(gone)))
-                output().warn(gone + " can still read the folder, through a group or because it is public");
-            else output().note(gone + " gets no further changes, and keeps the files that it has");
-        }
+        for (String gone : names) output().note(gone + " gets no further changes, and keeps the files that it has");
         MemberRows.print(output(), members);
         output().result(Map.of("count", members.size()));
         return ExitStatus.OK;

@@ -95,12 +95,9 @@ record SyncWait(AgentService agent, Output output) {
             else output.note(member.name() + " lacks your changes: " + MemberRows.stateOf(member));
         }
         if (!status.hasUnsent()) return;
-        String unsent = "no member that takes the whole folder has your changes yet";
-        if (others.stream().anyMatch(member -> member.isHeldUp(status.unshared().published())))
-            throw new CommandFailure(
-                    ErrorCode.NOT_CURRENT,
-                    unsent,
-                    Advice.toRepeat("keep this machine's agent running, and repeat the command when they can go on"));
-        output.warn(unsent + "; they travel only while this machine's agent runs");
+        throw new CommandFailure(
+                ErrorCode.NOT_CURRENT,
+                "no member that takes the whole folder has your changes yet",
+                Advice.toRepeat("keep this machine's agent running, and repeat the command when one can fetch them"));
     }
 }

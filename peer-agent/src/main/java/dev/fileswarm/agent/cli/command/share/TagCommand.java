@@ -51,6 +51,9 @@ public final class TagCommand extends Command {
             description = "Move the tag even if the version has no data and the tag's version has some.")
     boolean allowEmpty;
 
+    @Option(names = "--allow-no-source", description = "Move the tag even if no online machine has the version.")
+    boolean allowNoSource;
+
     @Mixin
     RolloutOptions rolloutOptions = new RolloutOptions();
 
@@ -66,7 +69,8 @@ public final class TagCommand extends Command {
         AtomicBoolean isServedHere = new AtomicBoolean();
         TagChange change = agent().call(agent -> {
             agent.trees().checkRollout(request);
-            if (TagMoves.provideSource(invocation(), agent, source, /* isRequired= */ false)) isServedHere.set(true);
+            if (TagMoves.provideSource(invocation(), agent, source, TagMoves.WithoutSource.allowedIf(allowNoSource)))
+                isServedHere.set(true);
             return strategy.equals(Strategy.NONE)
                     ? agent.trees().tag(source, moved, allowEmpty)
                     : agent.trees().startRollout(request, allowEmpty);

@@ -5,12 +5,12 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.platform.process.LocalZone;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.event.NoticeLines;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ShellNotices {
         // A second line of a message could look like anybody's.
         String line = Printable.of(entry.notice().isTalk() ? told.text() : output.render(told));
         boolean isOld = entry.at().isBefore(Instant.now().minus(OLD));
-        if (isOld) line = DAY_AND_TIME.format(entry.at().atZone(ZoneId.systemDefault())) + "  " + line;
+        if (isOld) line = DAY_AND_TIME.format(LocalZone.at(entry.at())) + "  " + line;
         if (entry.notice().isTalk()) {
             output.line(line);
             output.event(NoticeText.typeOf(entry.notice()), NoticeText.fieldsOf(entry));

@@ -47,7 +47,7 @@ export function ArtifactView({ owner, name }) {
 
   /** @type {Tag[]} */
   const tags = data?.tags ?? [];
-  const wanted = Number(params.get('version')) || (tags.find((tag) => tag.name === 'latest')?.version ?? versions[0]?.number);
+  const wanted = Number(params.get('version')) || (data?.current ?? tags.find((tag) => tag.name === 'latest')?.version ?? versions[0]?.number);
   const version = versions.find((candidate) => candidate.number === wanted);
   if (!version && !data) return html`${header}<${Pending} what="the version" error=${error} />`;
   if (!version) {
@@ -66,7 +66,7 @@ export function ArtifactView({ owner, name }) {
   const tab = params.get('tab') ?? '';
   const isOwn = version.owner.toLowerCase() === agent.status.name.toLowerCase();
   const online = agent.isConnected ? version.completeCopies : null;
-  const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
+  const isLatest = version.number === data?.current || tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
   const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
   const invitation = { artifact, tag: 'latest' };
   const sync = syncOf(invitation, agent.watches);
@@ -93,7 +93,7 @@ export function ArtifactView({ owner, name }) {
     <${Readers} artifact=${artifact} owner=${version.owner} />
     <${Availability} version=${version} />
     <div class="folder-facts"><${Stats}>
-      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || (data ? 'An earlier version' : 'From history')} />
+      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || (isLatest ? 'The last released one' : data ? 'An earlier version' : 'From history')} />
       <${Stat} label="Size" value=${size(version.size)} hint=${count(version.files, 'file')} />
       <${Stat} label="Copies online" value=${online === null ? '–' : number(online)} tone=${online === 0 ? 'danger' : undefined} hint=${online === null ? 'Unknown' : 'Machines with all of it'} />
       <${Stat} label=${`Pushed by ${pushedBy(version)}`} value=${ago(version.time)} hint=${moment(version.time)} />

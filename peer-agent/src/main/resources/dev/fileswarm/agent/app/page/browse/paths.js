@@ -33,7 +33,7 @@ export function PathResults({ search: { data, error } }) {
 
   /** @param {FoundPath} file */
   function actions(file) {
-    const version = { name: file.name, reference: `${file.owner}/${file.name}:v${file.version}`, tag: 'latest' };
+    const version = { name: file.name, reference: `${file.owner}/${file.name}:latest`, tag: 'latest' };
     const shown = placeOf(referenceOf(file));
     return html`
       <${ActionButton} kind="quiet small" icon="folder-download" label=${`Download the folder ${shown.path}`} action=${() => downloadPath(agent, version, placeOf(file.path).path)} />

@@ -109,7 +109,8 @@ class HistoryTest extends TwoWritersFixture {
 
         assertThat(failed(cleo.run("get", artifact + ":v2", "--give-up-after", "4")))
                 .contains("ben has pushed", "tag " + artifact + ":v2");
-        assertThat(ok(cleo.run("tag", artifact + ":v2", "wish"))).contains("cannot rebuild", "ben has pushed");
+        assertThat(ok(cleo.run("tag", artifact + ":v2", "wish", "--allow-no-source")))
+                .contains("cannot rebuild", "ben has pushed");
         assertThat(ok(anna.run("tag", artifact + ":v2", "latest")))
                 .contains("rebuilt")
                 .doesNotContain("warning");
@@ -222,7 +223,7 @@ class HistoryTest extends TwoWritersFixture {
             homes.tracker().away(false);
         }
 
-        ok(anna.run("rm", artifact + ":v3"));
+        ok(anna.run("rm", artifact + ":v3", "--forget"));
         assertThat(failed(anna.run("get", "--history", artifact + ":v3/plan", "--json")))
                 .contains("not-in-history");
         assertThat(keptBy(anna, "plan 3\n")).doesNotExist();
@@ -244,7 +245,7 @@ class HistoryTest extends TwoWritersFixture {
         }
         assertThat(read(anna, "anna/Paper:v1/draft", "--history")).isEqualTo("Paper 1");
 
-        ok(anna.run("rm", "anna/Paper", "--yes"));
+        ok(anna.run("rm", "anna/Paper", "--yes", "--forget"));
 
         assertThat(failed(anna.run("get", "--history", "anna/Paper:v1/draft", "--json")))
                 .contains("not-in-history");
