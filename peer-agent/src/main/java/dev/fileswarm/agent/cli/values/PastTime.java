@@ -27,7 +27,7 @@ public final class PastTime {
 
     private PastTime() {}
 
-    /** @param zone gives the user's local time of an instant */
+    /** Takes the present time, and a function that gives the user's local time of an instant. */
     public static Instant parse(String option, String text, Instant now, Function<Instant, ZonedDateTime> zone) {
         Instant time = read(option, text, zone.apply(now), zone);
         if (time.isAfter(now.plus(Duration.ofDays(1))))
