@@ -100,11 +100,11 @@ final class ChangeScreen implements ScanScreen {
         if (isSuspect && readiness.takesMapped(location)) {
             fingerprint.addName(path);
             unfinished.put(path, IncompleteFiles.MAPPED);
-            return Plain.SEARCH;
+            return Plain.TAKE;
         }
         if (reason.isEmpty()) {
             fingerprint.add(path, status);
-            return isChanged ? Plain.SEARCH : Plain.TAKE;
+            return Plain.TAKE;
         }
         fingerprint.addName(path);
         unfinished.put(path, reason.get());

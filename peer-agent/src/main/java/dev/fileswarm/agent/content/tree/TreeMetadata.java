@@ -75,7 +75,7 @@ public record TreeMetadata(Path folder) {
 
     /** One bit for each file in which a push has found no key or token. Only a cache: it may be absent, and is not synced. */
     public Path keyless() {
-        return folder.resolve("keyless-3"); // renamed whenever the search learns to find more
+        return folder.resolve("keyless-4"); // renamed whenever the search learns to find more
     }
 
     /** What the ignore files and patterns of a push have left out. Absent if there is nothing to remember. */

@@ -126,12 +126,14 @@ final class BodyHashing {
             openFiles.remove(span.source());
             span.source().close();
         }
+        // The start of the file is in the page cache now.
+        if (window.offset() == 0) outputs.secrets().read(span.scan().file());
         if (span.scan().add(window, buffer, hasher)) openFiles.remove(span.scan());
         countRead(window.lengthBytes());
     }
 
     private void readPack(Segment pack, SegmentHasher hasher) throws IOException {
-        List<Digest> roots = hasher.hashPack(pack);
+        List<Digest> roots = hasher.hashPack(pack, outputs.secrets());
         if (outputs.snapshot() != null) outputs.snapshot().addPack(pack, roots);
         countRead(pack.fileBytes());
     }
@@ -153,6 +155,10 @@ final class BodyHashing {
         List<Digest> roots =
                 earlier.files().stream().map(file -> file.content().root()).toList();
         hasher.storeRoots(segment, roots);
+        for (int at = 0; at < roots.size(); at++) {
+            if (cache.isKeyless(earlier.files().get(at)))
+                outputs.secrets().skip(segment.files().get(at).number());
+        }
         if (outputs.snapshot() != null && !segment.files().getFirst().isLarge())
             outputs.snapshot().addPack(segment, roots);
         // A large file that has become the last segment, or ceased to be, differs in the padding of its last block.

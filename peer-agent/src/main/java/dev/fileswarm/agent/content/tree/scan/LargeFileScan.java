@@ -44,6 +44,10 @@ final class LargeFileScan implements Closeable {
         this.copy = outputs.snapshot() == null ? null : outputs.snapshot().begin(file);
     }
 
+    TreeEntry.File file() {
+        return file;
+    }
+
     OpenSpan open(Span span) throws IOException {
         if (span.start() > 0) files.requireUnchanged(file); // so that a huge file fails early
         Chunker chunker = outputs.cuts() == null ? null : outputs.cuts().chunkerOf(file, span);

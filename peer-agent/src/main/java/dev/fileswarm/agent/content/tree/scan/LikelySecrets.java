@@ -5,19 +5,17 @@ import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
+import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.protocol.SavedText;
-import dev.fileswarm.protocol.TrackerFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,19 +45,6 @@ public final class LikelySecrets {
     private static final List<String> KEY_STORE_SUFFIXES = List.of(".p12", ".pfx", ".ppk");
     private static final List<String> TEMPLATE_SUFFIXES = List.of(".dist", ".example", ".sample", ".template");
 
-    /** Such a file is as often a public certificate or another program's backup, so its text decides. */
-    private static final List<String> PROBED_SUFFIXES = List.of(".key", ".pem", ".backup");
-
-    /** The header must end its line, also inside a JSON string, so that source code that parses keys does not match. */
-    private static final Pattern PRIVATE_KEY = Pattern.compile(
-            "PRIVATE KEY(?: BLOCK)?-----(?:[ \\t]*$|(?:\\\\r)?\\\\n\\w)|^PuTTY-User-Key-File-\\d|^AGE-SECRET-KEY-1",
-            Pattern.MULTILINE);
-
-    private static final int PROBE_BYTES = 16 * 1024;
-
-    /** Keeps the scan of a million unchanged small files from opening each. Files with the suffixes above are always probed. */
-    static final int MAX_PROBED_FILES = 10_000;
-
     private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
 
     /** Trainers write these through temporary files, whose mode 600 is not the user's choice. */
@@ -69,15 +54,9 @@ public final class LikelySecrets {
     private static final Pattern TEST_DATA = Pattern.compile(
             "(?i)(^|/)(tests?|__tests__|test[-_]?(data|suite|certs|keys)|fixtures?|examples?|dummy\\w*)/|_test\\.\\w+$");
 
-    private enum Verdict {
-        CREDENTIAL,
-        KEYLESS,
-        NOT_SEARCHED
-    }
+    /** The threads of a {@link SecretSearch} add to it in any order. */
+    private final NavigableSet<String> credentials = new TreeSet<>(TreePaths::compare);
 
-    private final Set<FileIdentity> keyless;
-
-    private PathSample credentials = PathSample.NONE;
     private PathSample restricted = PathSample.NONE;
     /** The same, if the root's own mode is no choice, like that of a home directory. It counts once an entry is seen that others may read. */
     private PathSample restrictedInOpenRoot = PathSample.NONE;
@@ -86,21 +65,10 @@ public final class LikelySecrets {
     private String offeredFolder = "";
 
     private boolean hasOpenEntry;
-    private int probedFiles;
-    private byte @Nullable [] knownBytes;
 
     /** The read bits that a new file gets. The lack of any other says nothing about a file. */
     private final int usualBits =
             READ_BY_GROUP_OR_OTHERS & ~Umask.ofProcess().orElse(Umask.NONE).bits();
-
-    public LikelySecrets() {
-        this(Set.of());
-    }
-
-    /** @param keyless files that need not be read, since an earlier search has found no key in them */
-    LikelySecrets(Set<FileIdentity> keyless) {
-        this.keyless = keyless;
-    }
 
     /**
      * Examines one entry of a tree.
@@ -110,19 +78,44 @@ public final class LikelySecrets {
     public static LikelySecrets in(String path, Path location, FileStatus status, byte @Nullable [] bytes)
             throws IOException {
         LikelySecrets found = new LikelySecrets();
-        found.knownBytes = bytes;
-        found.examine(path, location, status, FileStatus.of(location.resolveSibling(".")), /* isAtTop= */ false);
+        found.examine(path, status, FileStatus.of(location.resolveSibling(".")), /* isAtTop= */ false);
+        if (status.kind() == FileStatus.Kind.FILE)
+            found.addText(path, bytes == null ? SecretText.in(location) : SecretText.in(bytes, bytes.length));
         return found;
+    }
+
+    /** Whether fewer users may read a file than its folder. Does not read the file. */
+    public static boolean isRestricted(String path, Path location, FileStatus status) throws IOException {
+        LikelySecrets found = new LikelySecrets();
+        if ((found.usualBits & ~status.mode()) != 0)
+            found.examine(path, status, FileStatus.of(location.resolveSibling(".")), /* isAtTop= */ false);
+        return found.restricted.count() > 0;
+    }
+
+    /** Whether a file with the mode of {@code mktemp} was created after the one that it has replaced. Two saves can end on the former inode. */
+    public static boolean isSavedByTool(Path location, FileIdentity former) {
+        try {
+            FileStatus status = FileStatus.of(location);
+            long birthNanos = FileInspector.current().birthTime(location);
+            return (status.mode() & 0b010_110_110) == 0b010_000_000
+                    && (birthNanos == FileInspector.UNKNOWN_BIRTH_TIME
+                            ? status.identity().inode() != former.inode()
+                            : birthNanos > former.changedNanos());
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /** The files that look like credentials by their name or content. */
     public PathSample credentials() {
-        return credentials;
+        return new PathSample(
+                credentials.size(),
+                credentials.stream().limit(PathSample.MAX_REVIEWED).toList());
     }
 
     /** The other files and folders that fewer users may read than their parent folder. */
     public PathSample restricted() {
-        return hasOpenEntry ? restrictedInOpenRoot : restricted;
+        return (hasOpenEntry ? restrictedInOpenRoot : restricted).filter(path -> !credentials.contains(path));
     }
 
     /** Examines the files of an offer, and the folders between them and the path that the user has named. */
@@ -148,23 +141,30 @@ public final class LikelySecrets {
     private void examine(Path path, boolean isAtTop) {
         try {
             Path real = path.toRealPath();
-            examine(path.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")), isAtTop);
+            FileStatus status = FileStatus.of(real);
+            examine(path.toString(), status, FileStatus.of(real.resolveSibling(".")), isAtTop);
+            if (status.kind() == FileStatus.Kind.FILE) addText(path.toString(), SecretText.in(real));
         } catch (IOException e) {
             // The offer reports a file that is gone or unreadable.
         }
     }
 
-    /** Returns whether the entry is a file whose text has been searched, and has no key. */
-    boolean examine(String path, Path location, FileStatus status, FileStatus parent, boolean isAtTop)
-            throws ScanException {
+    /** Examines the name and the mode of an entry. */
+    void examine(String path, FileStatus status, FileStatus parent, boolean isAtTop) {
         if (status.kind() == FileStatus.Kind.FOLDER && !path.equals("lost+found"))
             examineMode(path + "/", status, parent, isAtTop);
-        if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
+        if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return;
 
-        Verdict verdict = judge(path, location, status.identity());
-        if (verdict == Verdict.CREDENTIAL) credentials = credentials.with(path);
+        if (namesCredential(path)) credentials.add(path);
         else if (!endsWithAny(path, CHECKPOINT_SUFFIXES)) examineMode(path, status, parent, isAtTop);
-        return verdict == Verdict.KEYLESS;
+    }
+
+    /** Takes what a file's text has, and returns whether that makes the file a credential. */
+    boolean addText(String path, SecretText.Evidence evidence) {
+        boolean isCredential =
+                evidence == SecretText.Evidence.TOKEN || (evidence == SecretText.Evidence.KEY && !isTestData(path));
+        if (isCredential) credentials.add(path);
+        return isCredential;
     }
 
     private void examineMode(String path, FileStatus status, FileStatus parent, boolean isAtTop) {
@@ -176,25 +176,13 @@ public final class LikelySecrets {
         if (isTighter || (isAtTop && isOwnerOnly)) restrictedInOpenRoot = restrictedInOpenRoot.with(path);
     }
 
-    /** Makes sure that the limit does not spare the next small file. */
-    void allowAnotherSearch() {
-        probedFiles = Math.min(probedFiles, MAX_PROBED_FILES - 1);
-    }
-
-    private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {
+    private boolean namesCredential(String path) {
         String name = TreePaths.name(path);
         if ((name.startsWith("id_") && NAMES.contains(name)) || endsWithAny(name, KEY_STORE_SUFFIXES))
-            return isTestData(path) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
-        if (NAMES.contains(name) || endsWithAny(path, PATHS)) return Verdict.CREDENTIAL;
-        if (name.startsWith(".env."))
-            return endsWithAny(name, TEMPLATE_SUFFIXES) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
-        boolean isProbed = endsWithAny(name, PROBED_SUFFIXES)
-                || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
-        if (!isProbed) return Verdict.NOT_SEARCHED;
-        if (keyless.contains(identity) || !holdsKey(location, /* onlyTokens= */ false)) return Verdict.KEYLESS;
-        return isTestData(path) && !holdsKey(location, /* onlyTokens= */ true)
-                ? Verdict.NOT_SEARCHED
-                : Verdict.CREDENTIAL;
+            return !isTestData(path);
+        return NAMES.contains(name)
+                || endsWithAny(path, PATHS)
+                || (name.startsWith(".env.") && !endsWithAny(name, TEMPLATE_SUFFIXES));
     }
 
     private boolean isTestData(String path) {
@@ -209,28 +197,5 @@ public final class LikelySecrets {
             if (text.endsWith(suffix)) return true;
         }
         return false;
-    }
-
-    private boolean holdsKey(Path file, boolean onlyTokens) throws ScanException {
-        try (InputStream in = knownBytes == null ? Files.newInputStream(file) : new ByteArrayInputStream(knownBytes)) {
-            // Secrets are ASCII, so the bytes are searched as they are, whatever surrounds them.
-            byte[] bytes = in.readNBytes(PROBE_BYTES);
-            SavedText saved = new SavedText(bytes, StandardCharsets.ISO_8859_1);
-            return holdsKey(new String(bytes, StandardCharsets.ISO_8859_1), onlyTokens)
-                    || (saved.hasMark() && holdsKey(saved.lenient(), onlyTokens));
-        } catch (IOException e) {
-            throw ScanException.readFailed(file, e);
-        }
-    }
-
-    private static boolean holdsKey(String text, boolean onlyTokens) {
-        return (!onlyTokens && mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
-                || AccessTokens.occurIn(text)
-                || text.startsWith(TrackerFile.BACKUP_MAGIC);
-    }
-
-    /** Many times faster than the pattern. {@code transfer.args} names this method, so that it is compiled early. */
-    private static boolean mentionsKey(String text) {
-        return text.contains("KEY") || text.contains("PuTTY");
     }
 }

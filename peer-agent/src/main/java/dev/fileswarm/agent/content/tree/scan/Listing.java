@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -42,13 +41,13 @@ final class Listing implements FolderWalk.Visitor {
     private final TimestampGuard timestamps = new TimestampGuard();
     private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
     private final LeftOut.Builder byRules = new LeftOut.Builder();
-    private final LikelySecrets secrets;
+    private final LikelySecrets secrets = new LikelySecrets();
+    private final SecretSearch search;
     private final IncompleteFiles incomplete = new IncompleteFiles();
     private final MissingShards shards = new MissingShards();
     private final LateChanges lateChanges;
     private final SecondLook secondLook;
     private final CarriedEntries carried;
-    private final BitSet keyless = new BitSet();
     private final Modes.Builder modes = new Modes.Builder();
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
@@ -56,28 +55,21 @@ final class Listing implements FolderWalk.Visitor {
     private String lastScreenedOut = "";
     private int entryCount;
     private int linkCount;
-    private int lastFileNumber;
     private long totalPathBytes;
 
-    private Listing(
-            Source source,
-            ScanOptions options,
-            IndexWriter draft,
-            FileIdentityTable identities,
-            LikelySecrets secrets) {
+    private Listing(Source source, ScanOptions options, IndexWriter draft, FileIdentityTable identities) {
         this.source = source;
         this.options = options;
         this.draft = draft;
         this.identities = identities;
-        this.secrets = secrets;
+        this.search = new SecretSearch(source, secrets);
         this.lateChanges = new LateChanges(source, options);
         this.secondLook = new SecondLook(source, options);
         this.carried = new CarriedEntries(options.carried(), this::addCarried);
     }
 
     /** Lists the source into a draft, and records the identity of every file. */
-    static Listing write(
-            Source source, ScanOptions options, Path draftFile, FileIdentityTable identities, LikelySecrets secrets)
+    static Listing write(Source source, ScanOptions options, Path draftFile, FileIdentityTable identities)
             throws IOException, InterruptedException {
         if (source.status().kind() == FileStatus.Kind.SPECIAL) {
             throw ScanException.notShareable(source.root(), "it is a socket, a device or a pipe");
@@ -86,7 +78,7 @@ final class Listing implements FolderWalk.Visitor {
             throw ScanException.notShareable(source.root(), "it is one of Fileswarm's own files");
         }
         try (IndexWriter draft = new IndexWriter(draftFile, !source.isFolder())) {
-            Listing listing = new Listing(source, options, draft, identities, secrets);
+            Listing listing = new Listing(source, options, draft, identities);
             if (source.isFolder()) {
                 listing.parents.add(source.status());
                 listing.modes.add("", source.status());
@@ -94,7 +86,7 @@ final class Listing implements FolderWalk.Visitor {
                 listing.carried.finish();
             } else {
                 listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
-                secrets.expectOpenFile();
+                listing.secrets.expectOpenFile();
                 listing.entry(source.name(), source.root(), source.status());
             }
             draft.finish(PLACEHOLDER);
@@ -114,16 +106,15 @@ final class Listing implements FolderWalk.Visitor {
         return timestamps;
     }
 
-    /** See {@link dev.fileswarm.agent.content.tree.TreeMetadata#keyless}. */
-    BitSet keyless() {
-        return keyless;
+    SecretSearch search() {
+        return search;
     }
 
     Modes modes() {
         return modes.build(/* isTypical= */ true);
     }
 
-    /** Checks the links of the finished draft, and sums it up. */
+    /** Checks the links of the finished draft, and sums it up. The secrets follow {@linkplain #withSecrets later}. */
     ScanSummary review(TreeIndex index) throws ScanException {
         List<TreeEntry.Link> outside =
                 linkCount == 0 ? List.of() : index.outsideLinks(ScanException.MAX_OTHER_LINKS + 2);
@@ -141,8 +132,8 @@ final class Listing implements FolderWalk.Visitor {
                 linkCount,
                 index.totalFileBytes(),
                 Collections.unmodifiableMap(leftOut),
-                secrets.credentials(),
-                secrets.restricted(),
+                PathSample.NONE,
+                PathSample.NONE,
                 incomplete.found(),
                 shards.find(source, index),
                 PathSample.NONE,
@@ -150,15 +141,16 @@ final class Listing implements FolderWalk.Visitor {
                 !outside.isEmpty());
     }
 
+    /** Call this once the {@linkplain #search search} is finished. */
+    ScanSummary withSecrets(ScanSummary summary) {
+        return summary.withSecrets(secrets.credentials(), secrets.restricted());
+    }
+
     @Override
     public void entry(String path, Path location, FileStatus status) throws IOException {
         modes.add(path, status);
         switch (options.screen().choose(path, location, status)) {
             case ScanScreen.Plain.TAKE -> add(path, location, status);
-            case ScanScreen.Plain.SEARCH -> {
-                secrets.allowAnotherSearch();
-                add(path, location, status);
-            }
             case ScanScreen.Plain.LEAVE_OUT -> {
                 lastScreenedOut = path;
                 leftOut(path, LeftOutReason.UNFINISHED);
@@ -198,8 +190,7 @@ final class Listing implements FolderWalk.Visitor {
         int depth = 1;
         for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) depth++;
         parents.subList(depth, parents.size()).clear();
-        if (secrets.examine(path, location, status, parents.getLast(), /* isAtTop= */ depth == 1))
-            keyless.set(lastFileNumber);
+        secrets.examine(path, status, parents.getLast(), /* isAtTop= */ depth == 1);
         if (status.kind() == FileStatus.Kind.FOLDER) parents.add(status);
         else shards.examine(path, location);
         lateChanges.noteListed(path);
@@ -247,8 +238,9 @@ final class Listing implements FolderWalk.Visitor {
         if (sizeBytes > ChunkLayout.MAX_SIZE_BYTES - ChunkLayout.BLOCK_BYTES - draft.bodySizeBytes()) {
             throw ScanException.overLimit(location, "the tree would exceed 8 PiB");
         }
-        lastFileNumber = draft.addFile(path, isExecutable, sizeBytes, PLACEHOLDER);
-        identities.put(lastFileNumber, status.identity());
+        int number = draft.addFile(path, isExecutable, sizeBytes, PLACEHOLDER);
+        identities.put(number, status.identity());
+        if (sizeBytes == 0) search.skip(number);
         timestamps.note(status.identity());
         if (options.screen().warnsOfUnfinishedFiles()) incomplete.examine(path, location, sizeBytes);
     }

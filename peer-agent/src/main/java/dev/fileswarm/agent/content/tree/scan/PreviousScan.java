@@ -15,10 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,12 +95,9 @@ final class PreviousScan implements Closeable {
         return blockHashes;
     }
 
-    /** The files in which that scan found no key or token. */
-    Set<FileIdentity> keylessFiles() throws IOException {
-        Set<FileIdentity> files = new HashSet<>();
-        for (int number : keyless.stream().limit(LikelySecrets.MAX_PROBED_FILES).toArray())
-            identities.get(number).ifPresent(files::add);
-        return files;
+    /** Whether that scan found no key or token in one of its files. */
+    boolean isKeyless(TreeEntry.File earlier) {
+        return keyless.get(earlier.number());
     }
 
     /** Whether that scan made no cut list, and no large file has changed since. Making one now would be the only reason to read them. */

@@ -14,4 +14,5 @@ record ScanOutputs(
         BlockHashFile fileRoots,
         @Nullable CutListWriter cuts,
         @Nullable SnapshotWriter snapshot,
-        ScanObserver observer) {}
+        ScanObserver observer,
+        SecretSearch secrets) {}

@@ -16,8 +16,6 @@ public interface ScanScreen {
     /** The choices that need no other file. */
     enum Plain implements Choice {
         TAKE,
-        /** Takes the file, and searches it for secrets even if very many have been searched. */
-        SEARCH,
         LEAVE_OUT
     }
 

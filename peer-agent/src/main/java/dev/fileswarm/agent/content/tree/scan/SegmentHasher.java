@@ -26,6 +26,9 @@ final class SegmentHasher {
     /** Bytes of the body that are not hashed yet, from a block border on. */
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
+    /** The small file that is being read. */
+    private byte[] whole = new byte[BLOCK_BYTES];
+
     /** The block of the body at which the buffer starts. */
     private long nextBlock;
 
@@ -36,19 +39,18 @@ final class SegmentHasher {
         this.fileRoots = fileRoots;
     }
 
-    /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. Returns the files' roots. */
-    List<Digest> hashPack(Segment pack) throws IOException {
+    /** Reads and searches each file once, and hashes it twice, since its own blocks are not aligned with the body's. Returns the files' roots. */
+    List<Digest> hashPack(Segment pack, SecretSearch secrets) throws IOException {
         nextBlock = pack.firstBlock();
         for (TreeEntry.File file : pack.files()) {
+            int length = (int) file.sizeBytes();
+            if (whole.length < length) whole = new byte[Integer.highestOneBit(length) * 2];
             try (SourceFiles.OpenFile in = files.open(file)) {
-                fileHasher.add(
-                        (into, offset) -> {
-                            ByteBuffer bytes = into.slice();
-                            in.read(into, offset);
-                            append(bytes);
-                        },
-                        (int) file.sizeBytes());
+                in.read(ByteBuffer.wrap(whole, 0, length), 0);
             }
+            fileHasher.add((into, offset) -> into.put(whole, (int) offset, into.remaining()), length);
+            append(ByteBuffer.wrap(whole, 0, length));
+            secrets.add(file, SecretText.in(whole, length));
         }
         List<Digest> roots = fileHasher.finish();
         storeRoots(pack, roots);

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.BitSet;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -115,11 +114,12 @@ public final class TreeScanner {
 
     private ScanSummary list(Consumer<ListedEntry> entries) throws IOException, InterruptedException {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities())) {
-            Listing listing = Listing.write(source, options, draftFile, identities, new LikelySecrets());
+            Listing listing = Listing.write(source, options, draftFile, identities);
             try (TreeIndex draft = TreeIndex.open(draftFile)) {
                 ScanSummary summary = listing.review(draft);
                 for (TreeEntry entry : draft.entries()) entries.accept(ListedEntry.of(entry));
-                return summary;
+                listing.search().finish(draft);
+                return listing.withSecrets(summary);
             }
         }
     }
@@ -133,9 +133,7 @@ public final class TreeScanner {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities());
                 BlockHashFile blockHashes = BlockHashFile.open(into.blockHashes());
                 BlockHashFile fileRoots = BlockHashFile.open(fileRootsFile)) {
-            LikelySecrets secrets = new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles());
-            Listing listing = Listing.write(source, options, draftFile, identities, secrets);
-            Files.write(into.keyless(), listing.keyless().toByteArray());
+            Listing listing = Listing.write(source, options, draftFile, identities);
             listing.leftOutByRules().write(into);
             try (TreeIndex draft = TreeIndex.open(draftFile)) {
                 ScanSummary summary = listing.review(draft);
@@ -146,10 +144,17 @@ public final class TreeScanner {
                 options.observer().begin(draft, files.bodyOf(draft));
                 boolean skipsCuts = options.observer().expectsDenseChange()
                         || (previous != null && previous.hasLeftUncut(draft, files));
-                ScanOutputs outputs =
-                        new ScanOutputs(blockHashes, fileRoots, skipsCuts ? null : cuts, snapshot, options.observer());
+                ScanOutputs outputs = new ScanOutputs(
+                        blockHashes,
+                        fileRoots,
+                        skipsCuts ? null : cuts,
+                        snapshot,
+                        options.observer(),
+                        listing.search());
                 BodyHashing pass = new BodyHashing(draft, files, outputs, previous, progress);
                 long bytesRead = snapshot == null ? pass.run() : snapshot.write(draft, pass);
+                Files.write(into.keyless(), listing.search().finish(draft).toByteArray());
+                summary = listing.withSecrets(summary);
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
 

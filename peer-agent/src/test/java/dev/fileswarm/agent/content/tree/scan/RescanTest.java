@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RescanTest extends ScanFixture {
     private static final ScanOptions REHASH = ScanOptions.DEFAULT.withRehash(true);
+    private static final String KEY = "AGE-SECRET-KEY-1" + "Q7".repeat(29);
 
     @Test
     void an_unchanged_folder_is_read_only_with_rehash() throws Exception {
@@ -83,15 +84,12 @@ class RescanTest extends ScanFixture {
 
     @Test
     void a_key_is_reported_by_every_scan_also_in_a_file_that_had_none() throws Exception {
-        new TestTree()
-                .file("b", "AGE-SECRET-KEY-1")
-                .file("c", "sixteen letters.")
-                .writeFolder(source);
+        new TestTree().file("b", KEY).file("c", ".".repeat(KEY.length())).writeFolder(source);
         scan();
         Files.writeString(source.resolve("a"), "shifts the file numbers");
         assertThat(scan().summary().likelySecrets().paths()).containsExactly("b");
 
-        Files.writeString(source.resolve("c"), "AGE-SECRET-KEY-1");
+        Files.writeString(source.resolve("c"), KEY);
         assertThat(scan().summary().likelySecrets().paths()).containsExactly("b", "c");
     }
 
@@ -139,7 +137,7 @@ class RescanTest extends ScanFixture {
 
     @Test
     void a_file_that_is_recorded_as_keyless_is_searched_again_only_with_rehash() throws Exception {
-        new TestTree().file("a", "AGE-SECRET-KEY-1").file("b", "text").writeFolder(source);
+        new TestTree().file("a", KEY).file("b", "text").writeFolder(source);
         scan();
         assertThat(latest.keyless()).hasBinaryContent(new byte[] {0b10});
         Files.write(latest.keyless(), new byte[] {0b11});

@@ -44,7 +44,7 @@ class SavedEncodingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void a_secret_is_found_after_a_byte_order_mark(Charset charset) throws IOException {
-        for (String secret : List.of(TOKEN, "AGE-SECRET-KEY-1QQ"))
+        for (String secret : List.of(TOKEN, "AGE-SECRET-KEY-1" + "Q7".repeat(29), "PuTTY-User-Key-File-3: ssh-ed25519"))
             assertIsCredential(Files.writeString(folder.resolve("notes"), "\ufeff" + secret + "\r\n", charset));
     }
 

@@ -49,7 +49,7 @@ class TreeScannerTest extends ScanFixture {
         assertThat(result.bytesRead()).isEqualTo(result.summary().totalFileBytes());
         assertThat(latest.blockHashes()).hasSameBinaryContentAs(expected.blockHashes());
         assertThat(TestTree.describe(latest.folder()))
-                .containsOnlyKeys("index", "block-hashes", "identities", "keyless-3");
+                .containsOnlyKeys("index", "block-hashes", "identities", "keyless-4");
         try (TreeIndex index = TreeIndex.open(latest.index());
                 FileIdentityTable identities = FileIdentityTable.openReadOnly(latest.identities())) {
             for (TreeEntry.File file : index.files()) {
