@@ -9,6 +9,7 @@ import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.scan.GitignoreAnswer;
 import dev.fileswarm.agent.content.tree.scan.ListedEntry;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -24,6 +25,7 @@ import dev.fileswarm.agent.folder.working.ScannedFolder;
 import dev.fileswarm.agent.folder.working.SubscribedFolders;
 import dev.fileswarm.agent.folder.working.TagComparison;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.GitignoreReview;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -42,6 +44,7 @@ import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +114,31 @@ public final class TreePublisher {
 
     public PushReport push(PushRequest request, PushSupervisor supervisor, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        Closeable answer = recordAnswer(request);
+        try {
+            return publish(request, supervisor, listener);
+        } catch (AgentException | IOException | InterruptedException | RuntimeException e) {
+            try (answer) {
+                throw e;
+            }
+        }
+    }
+
+    /** The version has the answer, so that it holds for the other writers too. On a read-only disk, it holds only for this push. */
+    private Closeable recordAnswer(PushRequest request) throws AgentException, IOException {
+        Boolean usesGitignore = request.usesGitignore();
+        Path path = usesGitignore == null ? null : folderOf(request).path();
+        try {
+            return path != null && Files.isDirectory(path) && Files.isWritable(path)
+                    ? GitignoreAnswer.record(path, Boolean.TRUE.equals(usesGitignore))
+                    : () -> {};
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        }
+    }
+
+    private PushReport publish(PushRequest request, PushSupervisor supervisor, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
         return run(
                 request,
                 supervisor,
@@ -179,7 +207,9 @@ public final class TreePublisher {
             AfterReview<T> rest)
             throws AgentException, IOException, InterruptedException {
         PushTarget target = request.target();
-        ScanOptions listing = FolderScans.like(request.options()).withRehash(request.has(Flag.REHASH));
+        ScanOptions listing = FolderScans.like(request.options())
+                .withRehash(request.has(Flag.REHASH))
+                .usingGitignore(request.usesGitignore());
         history.recover(Path.of(request.path()), listener); // a file that is still displaced would count as deleted
         LocalFolder folder = folderOf(request);
         PushLookups lookups =
@@ -201,6 +231,8 @@ public final class TreePublisher {
                         salt,
                         supervisor,
                         listener)) {
+            if (checkout == null && !isDryRun && !request.has(Flag.MOVE))
+                GitignoreReview.beforeFirstPush(request, folder.path(), listing);
             ScanResult scan = push.scan(checkout == null ? listing : checkout.carryInto(listing), checkout, isDryRun);
             try (ScannedFolder scanned =
                     new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.GitignoreReview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -68,6 +69,7 @@ public record PrivateOffers(AgentService agent) {
             Review review = new Review(
                     (Files.isDirectory(real) ? real : real.resolveSibling("")).toString(), allowed, Map.of());
             try {
+                new GitignoreReview(review, real, ScanOptions.DEFAULT).findAll();
                 review.addFiles(TreeScanner.dryRun(real, ScanOptions.DEFAULT, _ -> {}), /* isPrivate= */ true);
             } catch (ScanException e) {
                 // The push reports it.

@@ -66,6 +66,7 @@ record SyncPush(SyncParts parts, SyncDriver driver) {
     /** These options would change the folder for every member, until the sync's next look undid that. */
     private static void requirePlain(PushRequest request, SyncRecord sync) throws AgentException {
         if (request.options().equals(PushOptions.DEFAULT)
+                && request.usesGitignore() == null
                 && request.readers().isEmpty()
                 && request.target().strategy().equals(Strategy.NONE)) return;
         throw ErrorCode.USAGE.exception(

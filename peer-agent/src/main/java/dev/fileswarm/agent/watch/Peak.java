@@ -2,6 +2,7 @@ package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ExpectedLoss;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.time.Duration;
@@ -29,6 +30,10 @@ record Peak(long version, long files, long bytes, long sinceMillis) {
                 sinceMillis == 0 ? nowMillis : sinceMillis);
     }
 
+    Peak without(ExpectedLoss loss) {
+        return new Peak(version, files - loss.files(), bytes - loss.bytes(), sinceMillis);
+    }
+
     /** Time alone must not release a hold. */
     Peak holding(long nowMillis) {
         return isForgotten(nowMillis) ? this : new Peak(version, files, bytes, 0);
@@ -37,7 +42,7 @@ record Peak(long version, long files, long bytes, long sinceMillis) {
     Optional<String> shrinkageOf(ScanSummary scan, ArtifactId artifact, long nowMillis) {
         return isForgotten(nowMillis)
                 ? Optional.empty()
-                : ShrinkGuard.compare(scan, files, bytes, artifact + ":v" + version);
+                : ShrinkGuard.compare(scan, files, bytes, ExpectedLoss.NONE, artifact + ":v" + version);
     }
 
     private boolean isForgotten(long nowMillis) {

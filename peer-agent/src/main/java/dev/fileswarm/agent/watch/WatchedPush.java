@@ -13,6 +13,7 @@ import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ExpectedLoss;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -46,6 +47,7 @@ final class WatchedPush implements PushSupervisor {
     private @Nullable ChangeScreen screen;
     private boolean isListed;
     private boolean wasUpdated;
+    private ExpectedLoss replacedWeights = ExpectedLoss.NONE;
 
     /** @param former null for the push that starts the watch */
     WatchedPush(
@@ -146,6 +148,7 @@ final class WatchedPush implements PushSupervisor {
             if (scan.lateChanges().count() > 0 && readiness.waitsForChanges())
                 throw ScanException.changed(settings.folder());
             requireStillGone(Objects.requireNonNull(screen).removed());
+            replacedWeights = ExpectedLoss.ofWeights(all);
         }
         if (!readiness.isByHand()
                 && review.findings().stream()
@@ -183,6 +186,9 @@ final class WatchedPush implements PushSupervisor {
 
     /** Empty after an update, since another writer has then chosen what is gone. */
     private Optional<Peak> peak() {
-        return Optional.ofNullable(former).filter(_ -> !wasUpdated).map(WatchRecord::peak);
+        return Optional.ofNullable(former)
+                .filter(_ -> !wasUpdated)
+                .map(WatchRecord::peak)
+                .map(peak -> peak.without(replacedWeights));
     }
 }

@@ -145,7 +145,7 @@ class WatchTest extends WatchFixture {
     void a_file_that_is_unfinished_at_the_start_is_named_and_judged_later() throws Exception {
         agents.push(request());
         keepOpen("a.txt");
-        Files.setPosixFilePermissions(docs.resolve("a.txt"), PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(docs.resolve("a.txt"), PosixFilePermissions.fromString("rw-r-----"));
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
         anna().push(request().toBuilder().watchKeep(5).build(), events::add);

@@ -117,6 +117,26 @@ class PageMistakesTest {
     }
 
     @Test
+    void a_push_of_a_checkout_asks_about_its_gitignore() throws IOException {
+        Path checkout = network.file("checkout/main.py", 100, 17).getParent();
+        Files.writeString(checkout.resolve(".gitignore"), "db.yml\n");
+        Files.writeString(checkout.resolve("db.yml"), "password: example");
+        browser.open(page + "sharing");
+        browser.click("button", "Push a folder");
+        pick(checkout);
+        browser.click("dialog button", "Choose this folder");
+        fill("message", "an app" + Keys.ENTER);
+
+        browser.await("dialog", "lists these files: db.yml");
+        browser.click("dialog button", "Leave them out");
+
+        browser.await("dialog", "Pushed ben/checkout:v1");
+        assertThat(ann.run("ls", "ben/checkout").expect(0).toString())
+                .contains("main.py")
+                .doesNotContain("db.yml");
+    }
+
+    @Test
     void a_subscription_to_a_mistyped_artifact_asks_first() throws IOException {
         ann.run("push", network.file("survey/answers.csv", 100, 8).getParent().toString())
                 .expect(0);

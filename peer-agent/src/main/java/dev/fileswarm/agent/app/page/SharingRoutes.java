@@ -131,7 +131,8 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             @Nullable List<String> readers,
             @Nullable PushOptions options,
             @Nullable List<String> accepted,
-            @Nullable Boolean watch) {
+            @Nullable Boolean watch,
+            @Nullable Boolean gitignore) {
         Push {
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
@@ -294,6 +295,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 .flag(PushRequest.Flag.ATTENDED)
                 .message(push.message())
                 .options(options)
+                .usesGitignore(push.gitignore())
                 .readers(Objects.requireNonNullElse(push.readers(), List.of()))
                 .allowed(allowed(push.accepted()))
                 .watchKeep(Boolean.TRUE.equals(push.watch()) ? WatchStatus.DEFAULT_KEEP : null)

@@ -3,10 +3,14 @@ package dev.fileswarm.agent.folder.working;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.scan.IgnoreRules;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Refusal;
@@ -75,6 +79,11 @@ public record OfferReview(PrivateFolders privateFolders) {
                 /* isMeant= */ false,
                 files::stream,
                 Path::toString));
+        review.add(
+                Kind.GITIGNORED,
+                ignoredAmong(filesByOperand),
+                names -> "an ignore file lists these files: " + names,
+                Advice.of("name only the others, or push the folder"));
         review.addSecrets(
                 "machine", secrets.credentials(), secrets.restricted(), "leave them out, or offer them with --readers");
         review.addIncomplete(incomplete.found());
@@ -84,5 +93,20 @@ public record OfferReview(PrivateFolders privateFolders) {
         review.addMissingShards(new PathSample(missingShards.size(), missingShards));
         review.enforce("offered");
         allowances.rememberOffer(review);
+    }
+
+    private static PathSample ignoredAmong(Map<Path, List<Path>> filesByOperand) throws ScanException {
+        PathSample listed = PathSample.NONE;
+        for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
+            Path root = RealPaths.ofOrSame(operand.getKey());
+            IgnoreRules rules = new IgnoreRules(root, ScanOptions.DEFAULT, /* waitsForWriters= */ false);
+            for (Path file : operand.getValue()) {
+                if (file.startsWith(root)
+                        && !file.equals(root)
+                        && rules.awaitsAnswer(PathNames.current().treePath(root, file), /* isFolder= */ false))
+                    listed = listed.with(file.toString());
+            }
+        }
+        return listed;
     }
 }

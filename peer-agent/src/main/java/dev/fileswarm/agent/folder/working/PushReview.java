@@ -5,11 +5,18 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.CutStreams;
+import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.content.tree.scan.MisspeltPatterns;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.content.tree.staging.BaseFiles;
+import dev.fileswarm.agent.peer.delta.ZstdLibrary;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ExpectedLoss;
+import dev.fileswarm.agent.service.artifact.GitignoreReview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.RollbackGuard;
@@ -21,6 +28,7 @@ import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +39,8 @@ public final class PushReview {
     public interface Rollbacks {
         List<ArtifactVersion> find() throws AgentException, IOException, InterruptedException;
     }
+
+    private static final long MAX_UNPACKED_FILE_BYTES = 64 << 20;
 
     private final PushRequest request;
     private final Rollbacks rollbacks;
@@ -63,6 +73,15 @@ public final class PushReview {
         ScanSummary scan = folder().summary();
         // A moved folder is a temporary one, which has no record.
         if (!request.has(Flag.MOVE)) {
+            // A sync asks by itself.
+            if (!isSync)
+                new GitignoreReview(
+                                review,
+                                folder().path(),
+                                FolderScans.like(request.options()).usingGitignore(request.usesGitignore()))
+                        .findAmong(folder().changes()
+                                .filter(pair -> ScannedFolder.isNew(pair) && !(pair.any() instanceof TreeEntry.Folder))
+                                .map(pair -> pair.any().path()));
             // A sync publishes whatever is dropped into its folder, and its members may not be those of the other
             // artifact.
             disclosure.findPrivateFiles(review, isPrivate, isSync);
@@ -82,11 +101,48 @@ public final class PushReview {
         if (isWatched) scan = scan.withLateChanges(PathSample.NONE);
         // The readers have the files of the base already, unless its version was taken back.
         boolean hasPublishedBase = replaced != null && (isSync || folder().isBuiltOnBy(replaced));
+        Checkout checkout = folder().checkout();
+        if (hasPublishedBase && checkout != null) noteSharedFiles(checkout.base());
         review.addFiles(withoutOwn(hasPublishedBase ? scan.suspecting(folder().changedPaths()) : scan), isPrivate);
 
-        // A sync counts its deletions by itself, and a new checkpoint may replace several, or lack the optimizer's
-        // state.
-        ShrinkGuard.check(review, request, scan, current, /* mayShrink= */ isSync || folder().hasNewWeights());
+        findCutStream(review, request, scan);
+
+        // A sync counts its deletions by itself.
+        ExpectedLoss expected = isSync ? ExpectedLoss.ANY : ExpectedLoss.NONE;
+        if (replaced != null
+                && ShrinkGuard.compare(scan, replaced.files(), replaced.size(), expected, "")
+                        .isPresent()) expected = comparison.weightsReplacedIn(replaced);
+        ShrinkGuard.check(review, request, scan, current, expected);
+    }
+
+    /** Tells the review of the restricted files that the base has too. */
+    private void noteSharedFiles(BaseFiles shared) throws IOException {
+        for (String path : folder().summary().restricted().paths()) {
+            TreeEntry former = shared.index().isSingleFile()
+                    ? shared.index().entries().iterator().next()
+                    : shared.index().find(path).orElse(null);
+            Path location = shared.index().isSingleFile()
+                    ? folder().path()
+                    : PathNames.current().locate(folder().path(), path);
+            if (former instanceof TreeEntry.File file)
+                shared.identities()
+                        .get(file.number())
+                        .ifPresent(identity ->
+                                review.noteSharedFile(path, LikelySecrets.isSavedByTool(location, identity)));
+        }
+    }
+
+    /** Examines piped input, and a named file that is quick to read. A failed dump is mostly small. */
+    public static void findCutStream(Review review, PushRequest request, ScanSummary scan) throws IOException {
+        if (!scan.isSingleFile() || scan.incomplete().count() > 0) return;
+        if (!request.has(Flag.MOVE) && scan.totalFileBytes() > MAX_UNPACKED_FILE_BYTES) return;
+        String subject = request.has(Flag.MOVE) ? "the input" : request.path();
+        new CutStreams(ZstdLibrary::isAvailable)
+                .find(Path.of(request.path()))
+                .ifPresent(what -> review.add(
+                        Kind.INCOMPLETE,
+                        "the " + what + " in " + subject + " is empty or cut short",
+                        Advice.of("check that the program that writes it has not failed")));
     }
 
     /** Looks only at new paths, since the readers have the others already. */

@@ -8,7 +8,6 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
-import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -69,8 +68,7 @@ public final class ScannedFolder implements Closeable {
     }
 
     boolean hasExclusions() {
-        return Stream.of(LeftOutReason.EXCLUDED, LeftOutReason.IGNORED)
-                .anyMatch(scan.summary().leftOut()::containsKey);
+        return LeftOutReason.BY_PATTERN.stream().anyMatch(scan.summary().leftOut()::containsKey);
     }
 
     public TreeIndex index() {
@@ -149,15 +147,6 @@ public final class ScannedFolder implements Closeable {
         List<Part> parts = history().parts();
         return !parts.isEmpty()
                 && Lineage.of(version).contains(parts.getLast().version().number());
-    }
-
-    /** Whether a folder brings a model's weights that its base lacks. */
-    boolean hasNewWeights() {
-        return !index.isSingleFile()
-                && changes()
-                        .anyMatch(pair -> pair.next() instanceof TreeEntry.File file
-                                && !file.path().endsWith(".bin")
-                                && MissingShards.isWeights(file));
     }
 
     /** Whether a push from this folder has added an entry of the base, and no update has changed it since. */

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ExpectedLoss;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,6 +141,18 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
 
     private boolean isOthers(ArtifactVersion version) {
         return !version.pushedBy().equalsIgnoreCase(signer.value());
+    }
+
+    /** The weights of a version that the folder's take the place of. None if the version cannot be listed. */
+    ExpectedLoss weightsReplacedIn(ArtifactVersion current) throws IOException, InterruptedException {
+        if (folder.history().equalsTree(current.tree())) return ExpectedLoss.ofWeights(folder::changes);
+        Optional<Path> file = versions.indexOf(current);
+        if (file.isEmpty()) return ExpectedLoss.NONE;
+        try (TreeIndex theirs = TreeIndex.open(file.get())) {
+            return ExpectedLoss.ofWeights(() -> StreamSupport.stream(
+                            EntryPair.of(theirs.files(), folder.index().files()).spliterator(), false)
+                    .filter(pair -> !pair.isUnchanged()));
+        }
     }
 
     /** The paths at which an update would change the folder, or conflict with it. Empty if the version cannot be listed. */

@@ -48,7 +48,11 @@ public record PushRequest(
         /** The user has not chosen the artifact's name. */
         DEFAULT_NAME,
         /** The files have their source's hashes, so they are no secrets of this machine. */
-        VOUCHED_FOR
+        VOUCHED_FOR,
+        /** Leaves out what {@code .gitignore} files list. The folder's ignore file gets this answer. */
+        GITIGNORE,
+        /** The opposite answer. */
+        NO_GITIGNORE
     }
 
     public PushRequest {
@@ -72,6 +76,11 @@ public record PushRequest(
 
     public boolean has(Flag flag) {
         return flags.contains(flag);
+    }
+
+    /** Null if the request has no answer. */
+    public @Nullable Boolean usesGitignore() {
+        return (has(Flag.GITIGNORE) || has(Flag.NO_GITIGNORE)) ? Boolean.valueOf(has(Flag.GITIGNORE)) : null;
     }
 
     /** Whether the user gives up a pattern that the folder remembers. That takes the pattern itself: the word for a kind of finding drops none. */
@@ -125,6 +134,10 @@ public record PushRequest(
         public Builder flag(Flag flag, boolean isSet) {
             if (isSet) flags.add(flag);
             return this;
+        }
+
+        public Builder usesGitignore(@Nullable Boolean answer) {
+            return answer == null ? this : flag(answer ? Flag.GITIGNORE : Flag.NO_GITIGNORE);
         }
 
         public Builder message(String message) {

@@ -63,11 +63,13 @@ public final class ShrinkGuard {
 
     /**
      * Finds a push that has no data, or that removes more than half of the current version's files or bytes.
-     *
-     * @param mayShrink whether the loss of half is no sign of a mistake
      */
     public static void check(
-            Review review, PushRequest request, ScanSummary scan, @Nullable SignedVersion current, boolean mayShrink) {
+            Review review,
+            PushRequest request,
+            ScanSummary scan,
+            @Nullable SignedVersion current,
+            ExpectedLoss expected) {
         boolean isEmpty = scan.totalFileBytes() == 0;
         if (isEmpty && request.has(Flag.ALLOW_EMPTY)) return;
         String emptiness = request.path() + emptiness(scan);
@@ -85,19 +87,20 @@ public final class ShrinkGuard {
                     emptiness + "; pushing it would delete the contents of " + former + " ("
                             + Count.of(current.files(), "file") + ") on every receiver",
                     check);
-        } else if (!mayShrink) {
-            boolean losesBytes = current.size() - scan.totalFileBytes() >= MIN_LOST_BYTES;
-            if (!losesBytes && current.files() - scan.fileCount() < MIN_LOST_FILES) return;
-            compare(scan, current.files(), losesBytes ? current.size() : 0, former)
+        } else {
+            boolean losesBytes = current.size() - scan.totalFileBytes() - MIN_LOST_BYTES >= expected.bytes();
+            if (!losesBytes && current.files() - scan.fileCount() - MIN_LOST_FILES < expected.files()) return;
+            compare(scan, current.files(), losesBytes ? current.size() : 0, expected, former)
                     .ifPresent(text -> review.add(Kind.DELETION, text, check));
         }
     }
 
-    /** Says so if a scan has less than half of a former version's files or bytes. */
-    public static Optional<String> compare(ScanSummary scan, long files, long bytes, String former) {
-        if (2L * scan.fileCount() < files)
+    /** Says so if a scan has less than half of a former version's files or bytes, apart from the expected loss. */
+    public static Optional<String> compare(
+            ScanSummary scan, long files, long bytes, ExpectedLoss expected, String former) {
+        if (2L * scan.fileCount() < files - expected.files())
             return shrank("files", Long.toString(scan.fileCount()), Long.toString(files), former);
-        if (2 * scan.totalFileBytes() < bytes)
+        if (2 * scan.totalFileBytes() < bytes - expected.bytes())
             return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(bytes), former);
         return Optional.empty();
     }

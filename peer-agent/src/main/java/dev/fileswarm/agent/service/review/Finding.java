@@ -24,6 +24,8 @@ public record Finding(Kind kind, String text, String remedy, String option) {
         PUBLIC(ErrorCode.UNSAFE_PUSH),
         /** An earlier push has left the files out. */
         EXCLUDED(ErrorCode.UNSAFE_PUSH),
+        /** A {@code .gitignore} lists the files, and the user has not said whether that counts. */
+        GITIGNORED(ErrorCode.NOT_CONFIRMED),
         /** A file is cut short or still being written, or a shard is missing. */
         INCOMPLETE(ErrorCode.UNSAFE_PUSH),
         /** Some file systems take two names for one. */

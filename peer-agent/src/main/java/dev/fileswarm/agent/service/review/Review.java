@@ -32,6 +32,12 @@ public final class Review {
     /** For more paths than this, the error names their kind. */
     private static final int MAX_PATHS_IN_OPTION = 3;
 
+    /** The answers are read and stored as a whole, so they must stay small. */
+    private static final int MAX_NOTED_MODES = 1_000;
+
+    /** Marks a remembered path that the user has restricted. No path ends like this, so the entry allows nothing. */
+    private static final String BY_USER = "//";
+
     private final String root;
     private final List<String> allowed;
     private final Map<Kind, Set<String>> remembered;
@@ -74,6 +80,7 @@ public final class Review {
      */
     public void add(Kind kind, PathSample found, UnaryOperator<String> wording, Advice remedy) {
         Set<String> covering = new TreeSet<>(remembered.getOrDefault(kind, Set.of()));
+        if (kind == Kind.RESTRICTED) covering.addAll(answers.getOrDefault(kind, Set.of()));
         allowed.stream().filter(word -> !Kind.isWord(word)).map(this::absolute).forEach(covering::add);
         List<String> open = found.paths().stream()
                 .filter(path -> !isCovered(kind, path, covering))
@@ -138,6 +145,18 @@ public final class Review {
                 restricted,
                 names -> exposed + "paths, whose read access is restricted here: " + names,
                 Advice.of(remedy));
+    }
+
+    /**
+     * Notes how a file that the readers have already has become restricted. Call it before {@link #addSecrets}. The first cause is remembered,
+     * since later saves hide it: a tool's mode stays allowed, and an editor's save does not undo the user's {@code chmod}.
+     */
+    public void noteSharedFile(String path, boolean isSavedByTool) {
+        Set<String> known = answers.getOrDefault(Kind.RESTRICTED, Set.of());
+        if (known.size() < MAX_NOTED_MODES
+                && !known.contains(absolute(path))
+                && !known.contains(absolute(path) + BY_USER))
+            remember(Kind.RESTRICTED, absolute(path) + (isSavedByTool ? "" : BY_USER));
     }
 
     public void addIncomplete(PathSample files) {

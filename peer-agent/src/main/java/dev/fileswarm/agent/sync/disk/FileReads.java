@@ -308,6 +308,8 @@ public final class FileReads implements AutoCloseable {
                         && known.isExecutable();
         PathEntry.File entry =
                 new PathEntry.File(content, isExecutable, PathEntry.File.timeOf(identity.modifiedNanos()));
+        if (row.base().exists() && !identity.equals(row.base().identity()))
+            parts.review.noteSharedFile(row.path(), file, status, row.base().identity());
         Optional<Obstacle> objection = parts.isWriter.getAsBoolean() && isNews(row, entry)
                 ? parts.review.objectionTo(row.path(), !row.isTracked(), file, status, job.bytes)
                 : Optional.empty();

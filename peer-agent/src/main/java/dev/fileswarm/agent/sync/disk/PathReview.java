@@ -8,6 +8,7 @@ import dev.fileswarm.agent.folder.working.Allowances;
 import dev.fileswarm.agent.folder.working.NewPathChecks;
 import dev.fileswarm.agent.folder.working.PrivateContents;
 import dev.fileswarm.agent.folder.working.PrivateFolders;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Review;
@@ -69,6 +70,12 @@ public final class PathReview {
             review.addSecrets("reader", found.credentials(), found.restricted(), "");
             ofPath.ifPresent(kind -> add(review, kind, path));
         });
+    }
+
+    /** Call this for each change of a synced file, also of its mode alone, and before {@link #objectionTo}. */
+    void noteSharedFile(String path, Path location, FileStatus status, FileIdentity former) throws IOException {
+        if (LikelySecrets.isRestricted(path, location, status))
+            review(review -> review.noteSharedFile(path, LikelySecrets.isSavedByTool(location, former)));
     }
 
     private synchronized Optional<Finding.Kind> examine(String path, boolean isFolder) throws IOException {

@@ -87,7 +87,8 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 @OptionGroup(
         title = "Choose and check the files",
-        options = "--exclude --follow-links --outside-links --allow --strict --if-current --allow-empty --rehash")
+        options =
+                "--exclude --gitignore --no-gitignore --follow-links --outside-links --allow --strict --if-current --allow-empty --rehash")
 @OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
 public final class PushCommand extends Command implements Resumable {
     @Parameters(index = "0", paramLabel = "PATH", description = "A folder, a file, or - for standard input.")
@@ -109,6 +110,12 @@ public final class PushCommand extends Command implements Resumable {
 
     @Mixin
     ScanFlags scan = new ScanFlags();
+
+    @Option(names = "--gitignore", description = "Leave out what .gitignore files list, now and later.")
+    boolean usesGitignore;
+
+    @Option(names = "--no-gitignore", description = "Push those files too.")
+    boolean ignoresGitignore;
 
     @Option(names = "--outside-links", description = "Keep links that leave the folder; receivers must allow them too.")
     boolean outsideLinks;
@@ -179,6 +186,8 @@ public final class PushCommand extends Command implements Resumable {
         if (scan.followLinks && outsideLinks) {
             throw CommandFailure.usage("--follow-links and --outside-links cannot be combined", "use only one of them");
         }
+        if (usesGitignore && ignoresGitignore)
+            throw CommandFailure.usage("--gitignore cannot be combined with --no-gitignore", "leave one of them out");
         PushSource input = PushSource.of(
                 invocation(),
                 path,
@@ -213,6 +222,8 @@ public final class PushCommand extends Command implements Resumable {
                 .message(message)
                 .options(new PushOptions(exclude, links, snapshot || input.isPiped()))
                 .flag(Flag.MOVE, input.isPiped())
+                .flag(Flag.GITIGNORE, usesGitignore)
+                .flag(Flag.NO_GITIGNORE, ignoresGitignore)
                 .flag(Flag.REHASH, rehash)
                 .flag(Flag.ALLOW_EMPTY, allowEmpty || allow.words().contains(Finding.Kind.EMPTY.word()))
                 .allowed(allowed)

@@ -15,11 +15,12 @@ import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.folder.served.StoredTrees;
 import dev.fileswarm.agent.folder.working.Allowances;
+import dev.fileswarm.agent.folder.working.PushReview;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.FolderStatus;
-import dev.fileswarm.agent.service.artifact.PushOptions;
+import dev.fileswarm.agent.service.artifact.ExpectedLoss;
+import dev.fileswarm.agent.service.artifact.GitignoreReview;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
@@ -36,6 +37,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,11 +54,15 @@ record PushDryRun(Invocation invocation, PushRequest request) {
     ExitStatus run(@Nullable String name) throws IOException, AgentException, InterruptedException {
         Output output = invocation.output();
         Optional<PushPreview> preview = askAgent();
+        List<String> files = new ArrayList<>();
         ScanSummary summary = preview.isPresent()
                 ? preview.get().summary()
-                : TreeScanner.dryRun(Path.of(request.path()), scanOptions(), this::print);
+                : TreeScanner.dryRun(Path.of(request.path()), scanOptions(), entry -> {
+                    print(entry);
+                    if (entry.kind() != FileStatus.Kind.FOLDER) files.add(entry.path());
+                });
         PushLines.printLeftOut(output, summary);
-        Review.enforce("pushed", preview.isPresent() ? preview.get().findings() : review(summary));
+        Review.enforce("pushed", preview.isPresent() ? preview.get().findings() : review(summary, files));
         String artifact = request.target().name().value();
         output.done("would push " + Objects.requireNonNullElse(name, artifact) + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -68,24 +74,27 @@ record PushDryRun(Invocation invocation, PushRequest request) {
     }
 
     /** The checks that need no agent. */
-    private List<Finding> review(ScanSummary summary) throws IOException {
+    private List<Finding> review(ScanSummary summary, List<String> files) throws AgentException, IOException {
         Reference tag = tag();
         Review review = tag.owner() == null
                 ? new Review(request.path(), request.allowed(), Map.of())
                 : new Allowances(invocation.home().file(HomeFile.STORE))
                         .reviewPush(RealPaths.of(Path.of(request.path())), tag.artifact(), request.allowed());
         SignedVersion current = currentVersion();
+        new GitignoreReview(review, Path.of(request.path()), scanOptions()).findAmong(files.stream());
         review.addFiles(
                 request.has(Flag.MOVE) ? summary.withSecrets(summary.likelySecrets(), PathSample.NONE) : summary,
                 !request.readers().isEmpty()
                         || (current != null
                                 && ArtifactVersion.of(current).scope().isPrivate()));
-        ShrinkGuard.check(review, request, summary, current, /* mayShrink= */ false);
+        PushReview.findCutStream(review, request, summary);
+        ShrinkGuard.check(review, request, summary, current, ExpectedLoss.NONE);
         return review.findings();
     }
 
     private ScanOptions scanOptions() throws AgentException, IOException {
-        return Watches.storedOptions(invocation.home().file(HomeFile.STORE), request, tag());
+        return Watches.storedOptions(invocation.home().file(HomeFile.STORE), request, tag())
+                .usingGitignore(request.usesGitignore());
     }
 
     private Reference tag() throws IOException {
@@ -94,7 +103,7 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         return new Reference(owner, target.name(), target.tag());
     }
 
-    /** The agent hashes the changed files, so it is asked only if it has a record of the path or of a folder around it, or private files to compare them with. */
+    /** The agent hashes the changed files, so it is asked only if it has a record of the artifact, of the path or of a folder around it, or private files to compare them with. */
     private Optional<PushPreview> askAgent() throws IOException, AgentException, InterruptedException {
         if (request.has(Flag.IF_CURRENT))
             return preview(invocation.agent().start(new LimitOptions()).trees());
@@ -107,7 +116,10 @@ record PushDryRun(Invocation invocation, PushRequest request) {
             Path real = RealPaths.ofOrSame(Path.of(request.path()));
             boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
                     || trees.folders().stream()
-                            .anyMatch(folder -> folder.isPushedAround(real) || hasPatternsForTarget(folder))
+                            .anyMatch(folder -> folder.isPushedAround(real)
+                                    || folder.artifact()
+                                            .name()
+                                            .equals(request.target().name()))
                     || !trees.privateArtifactsAt(request.path()).isEmpty()
                     || StoredTrees.list(invocation.home().file(HomeFile.STORE)).stream()
                             .anyMatch(copy -> copy.scope().isPrivate());
@@ -117,13 +129,6 @@ record PushDryRun(Invocation invocation, PushRequest request) {
             invocation.output().note("not compared with the folder's history: " + e.getMessage());
             return Optional.empty();
         }
-    }
-
-    private boolean hasPatternsForTarget(FolderStatus folder) {
-        PushOptions last = folder.lastPush();
-        return last != null
-                && !last.exclude().isEmpty()
-                && folder.artifact().name().equals(request.target().name());
     }
 
     private Optional<PushPreview> preview(TreesService trees) throws IOException, AgentException, InterruptedException {

@@ -16,6 +16,8 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -56,12 +58,20 @@ final class PushQuestion {
 
     static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
-        return new Confirmation(invocation)
-                .reviewed(
-                        "Push anyway?",
-                        request.allowed(),
-                        allowed -> pushUntilInterrupted(
-                                trees, request.toBuilder().allowed(allowed).build(), listener, invocation.isJob()));
+        Confirmation confirmation = new Confirmation(invocation);
+        PushRequest.Builder answered = request.toBuilder();
+        return confirmation.reviewed("Push anyway?", request.allowed(), allowed -> {
+            try {
+                return pushUntilInterrupted(trees, answered.allowed(allowed).build(), listener, invocation.isJob());
+            } catch (Refusal refusal) {
+                Finding first = refusal.findings().getFirst();
+                if (first.kind() != Finding.Kind.GITIGNORED
+                        || !confirmation.isInteractive()
+                        || answered.build().usesGitignore() != null) throw refusal;
+                answered.usesGitignore(!confirmation.ask(first.text() + ". Push them too?"));
+                return pushUntilInterrupted(trees, answered.build(), listener, invocation.isJob());
+            }
+        });
     }
 
     /** After Ctrl-C, says whether the version is published. A job handles the signal itself, and interrupts this thread. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -69,7 +70,7 @@ final class Exclusions {
                 options,
                 List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")),
                 List.of(),
-                usesGitignore,
+                Objects.requireNonNullElse(options.usesGitignore(), usesGitignore),
                 /* isIgnored= */ false);
     }
 
@@ -174,11 +175,16 @@ final class Exclusions {
     Exclusions withIgnoreFile(String text, int depth) {
         List<Rule> extended = new ArrayList<>(rules);
         extended.add(1, new Rule(GlobList.ofIgnoreFile(text), depth, LeftOutReason.IGNORED, text));
+        boolean isOverruled = depth == 0 && options.usesGitignore() != null;
         return new Exclusions(
-                options, extended, gitRules, GitignoreAnswer.in(text).orElse(usesGitignore), isIgnored);
+                options,
+                extended,
+                gitRules,
+                GitignoreAnswer.in(text).filter(_ -> !isOverruled).orElse(usesGitignore),
+                isIgnored);
     }
 
-    private Exclusions withGitignore(String text, int depth) {
+    Exclusions withGitignore(String text, int depth) {
         List<Rule> extended = new ArrayList<>(gitRules);
         extended.addFirst(new Rule(GlobList.ofGitignore(text), depth, LeftOutReason.GITIGNORED, text));
         return new Exclusions(options, rules, extended, usesGitignore, isIgnored);
@@ -219,9 +225,17 @@ final class Exclusions {
                 .findFirst();
     }
 
+    /** The same for its {@code .gitignore}, if that applies. */
+    Optional<String> gitignoreAt(int depth) {
+        return gitRules.stream()
+                .filter(rule -> rule.depth() == depth)
+                .map(Rule::text)
+                .findFirst();
+    }
+
     /** The user's rule that leaves out a path, without regard to the folders above it. */
     Optional<Rule> ruleFor(List<String> names, boolean isFolder) {
-        for (Rule rule : rules) {
+        for (Rule rule : isGitignored(names, isFolder) ? allRules().toList() : rules) {
             GlobList.Match match = rule.match(names, isFolder);
             if (match != GlobList.Match.NONE) return Optional.of(rule).filter(_ -> match == GlobList.Match.MATCHED);
         }
@@ -230,14 +244,13 @@ final class Exclusions {
 
     /** Whether other rules might apply in this folder if it were renamed or moved. */
     boolean dependOnPlace(List<String> names) {
-        return rules.stream()
-                .anyMatch(rule -> rule.depth() > 0 || names.stream().anyMatch(rule.patterns()::leadsThrough));
+        return allRules().anyMatch(rule -> rule.depth() > 0 || names.stream().anyMatch(rule.patterns()::leadsThrough));
     }
 
     /** Whether a rule of the root leaves out this name in any folder. */
     boolean leaveOutAnywhere(String name, boolean isFolder) {
         return Stream.of(List.of(name), List.of("", name))
-                .allMatch(names -> rules.stream()
+                .allMatch(names -> allRules()
                         .anyMatch(rule -> rule.depth() == 0 && rule.match(names, isFolder) == GlobList.Match.MATCHED));
     }
 

@@ -110,7 +110,8 @@ final class FolderWalk {
         ancestors.add(status);
         CachedFolder cached = cache == null ? null : cache.find(folder, status);
         Exclusions exclusions = cached == null || cached.hasIgnoreFile() ? outer.inside(folder, names.size()) : outer;
-        ignoreChars += exclusions.ignoreFileAt(names.size()).map(String::length).orElse(0);
+        ignoreChars += exclusions.ignoreFileAt(names.size()).orElse("").length()
+                + exclusions.gitignoreAt(names.size()).orElse("").length();
         if (ignoreChars > MAX_IGNORE_CHARS)
             throw ScanException.overLimit(root, "its ignore files have more than 4 MiB together");
         visitor.entered(names, folder, exclusions);
@@ -216,7 +217,7 @@ final class FolderWalk {
         }
         if (reason.isEmpty()) return Optional.of(status);
         visitor.leftOut(path, reason.get());
-        if (reason.get() == LeftOutReason.EXCLUDED || reason.get() == LeftOutReason.IGNORED)
+        if (LeftOutReason.BY_PATTERN.contains(reason.get()))
             visitor.excluded(path, location, status.kind() == FileStatus.Kind.FOLDER, exclusions);
         return Optional.empty();
     }

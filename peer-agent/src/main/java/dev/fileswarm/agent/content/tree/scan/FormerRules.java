@@ -36,7 +36,7 @@ public final class FormerRules {
     public FormerRules(Path root, List<String> exclude, LeftOut former) {
         this.root = root;
         this.former = former;
-        this.patterns = new Exclusions(ScanOptions.DEFAULT.withExcludes(exclude));
+        this.patterns = new Exclusions(ScanOptions.DEFAULT.withExcludes(exclude), /* usesGitignore= */ true);
     }
 
     /** Judges an entry at its path, and at the one that it had before a move. Call it for each new entry, in index order. */
@@ -84,14 +84,22 @@ public final class FormerRules {
             Exclusions.Rule rule = rules.ruleFor(names.subList(0, depth + 1), isFolder || depth + 1 < names.size())
                     .orElse(null);
             if (rule == null) continue;
-            String file = TreePaths.child(String.join("/", names.subList(0, rule.depth())), ScanOptions.IGNORE_FILE);
-            return Optional.of(new Match(reached, rule.reason() == LeftOutReason.IGNORED ? file : null));
+            String file = TreePaths.child(
+                    String.join("/", names.subList(0, rule.depth())),
+                    rule.reason() == LeftOutReason.IGNORED ? ScanOptions.IGNORE_FILE : ScanOptions.GITIGNORE);
+            return Optional.of(new Match(reached, rule.reason() == LeftOutReason.EXCLUDED ? null : file));
         }
         return Optional.empty();
     }
 
     private Exclusions inside(Exclusions outer, String folder, int depth) {
         String text = former.ignoreFiles().get(folder);
-        return text == null ? outer : byIgnoreFolder.computeIfAbsent(folder, _ -> outer.withIgnoreFile(text, depth));
+        Exclusions own =
+                text == null ? outer : byIgnoreFolder.computeIfAbsent(folder, _ -> outer.withIgnoreFile(text, depth));
+        String gitignore = TreePaths.child(folder, ScanOptions.GITIGNORE);
+        String gitText = former.ignoreFiles().get(gitignore);
+        return gitText == null
+                ? own
+                : byIgnoreFolder.computeIfAbsent(gitignore, _ -> own.withGitignore(gitText, depth));
     }
 }

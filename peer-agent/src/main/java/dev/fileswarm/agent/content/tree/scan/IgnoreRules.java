@@ -20,7 +20,15 @@ public final class IgnoreRules {
     /** The rules that the folder would have if its user said yes to {@code .gitignore} files. An answer that it has still holds. */
     private final ByFolder withGitignore;
 
+    private final boolean waitsForWriters;
+
     public IgnoreRules(Path root, ScanOptions options) {
+        this(root, options, /* waitsForWriters= */ true);
+    }
+
+    /** @param waitsForWriters whether an ignore file that is being written cannot be used */
+    public IgnoreRules(Path root, ScanOptions options, boolean waitsForWriters) {
+        this.waitsForWriters = waitsForWriters;
         this.root = root;
         this.actual = new ByFolder(new Exclusions(options));
         this.withGitignore = new ByFolder(new Exclusions(options, /* usesGitignore= */ true));
@@ -74,7 +82,11 @@ public final class IgnoreRules {
             Path location = folder.isEmpty() ? root : PathNames.current().locate(root, folder);
             Exclusions outer =
                     folder.isEmpty() ? top : inside(TreePaths.parent(folder)).entering(names);
-            rules = outer.isIgnored() ? outer : outer.insideOnceFinished(location, names.size());
+            if (outer.isIgnored()) rules = outer;
+            else
+                rules = waitsForWriters
+                        ? outer.insideOnceFinished(location, names.size())
+                        : outer.inside(location, names.size());
             if (known.size() >= MAX_FOLDERS) known.clear();
             known.put(folder, rules);
             return rules;

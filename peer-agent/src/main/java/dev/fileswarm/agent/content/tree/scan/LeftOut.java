@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 /**
  * What the rules of a push have left out, so that a later push notices when it would publish that.
  *
- * @param ignoreFiles their texts, by the paths of their folders
+ * @param ignoreFiles the text of each {@code .fileswarmignore} by the path of its folder, and that of each {@code .gitignore} in use by its own
  * @param paths the topmost left-out paths, by identity; not the files whose suffixes are left out everywhere
  * @param folders the folders whose places the rules depend on, by identity; they cover files that were saved there after the push
  */
@@ -68,6 +69,8 @@ public record LeftOut(Map<String, String> ignoreFiles, Map<String, String> paths
         void entered(List<String> names, Path location, Exclusions rules) {
             String path = String.join("/", names);
             rules.ignoreFileAt(names.size()).ifPresent(text -> found.ignoreFiles.put(path, text));
+            rules.gitignoreAt(names.size())
+                    .ifPresent(text -> found.ignoreFiles.put(TreePaths.child(path, ScanOptions.GITIGNORE), text));
             if (rules.dependOnPlace(names)) add(found.folders, path, location);
         }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import java.util.Set;
+
 /** Why an entry of a folder is not in its tree. */
 public enum LeftOutReason {
     VERSION_CONTROL("version control data"),
@@ -15,6 +17,9 @@ public enum LeftOutReason {
     DESKTOP_FILE("Finder's and Explorer's own files"),
     CONFLICT("your side of conflicts, until you rename it"),
     UNFINISHED("unfinished files");
+
+    /** The reasons that the user has chosen. */
+    public static final Set<LeftOutReason> BY_PATTERN = Set.of(EXCLUDED, IGNORED, GITIGNORED);
 
     private final String description;
 

@@ -187,7 +187,7 @@ public final class MissingShards {
         return isOfOtherFormat ? List.of() : absent;
     }
 
-    public static boolean isWeights(TreeEntry entry) {
+    private static boolean isWeights(TreeEntry entry) {
         return namesWeights(entry.path());
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The choices of a push.
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * @param ownFiles recognizes Fileswarm's own files and folders by their absolute paths
  * @param skipsEditorFiles whether to leave out the temporary files of editors, and the desktop files that the screen does not keep
  * @param carried the entries of the folder's base, whose executable bits and links the disk cannot hold; empty if it can
+ * @param usesGitignore takes the place of the top folder's {@link GitignoreAnswer}; null to read that
  */
 public record ScanOptions(
         GlobList excludes,
@@ -24,7 +26,8 @@ public record ScanOptions(
         ScanObserver observer,
         boolean skipsEditorFiles,
         ScanScreen screen,
-        Iterable<TreeEntry> carried) {
+        Iterable<TreeEntry> carried,
+        @Nullable Boolean usesGitignore) {
 
     public static final String IGNORE_FILE = ".fileswarmignore";
     public static final String GITIGNORE = ".gitignore";
@@ -37,7 +40,8 @@ public record ScanOptions(
             ScanObserver.NONE,
             /* skipsEditorFiles= */ false,
             ScanScreen.NONE,
-            List.of());
+            List.of(),
+            /* usesGitignore= */ null);
 
     /**
      * Replaces the exclude patterns.
@@ -46,36 +50,63 @@ public record ScanOptions(
      */
     public ScanOptions withExcludes(List<String> patterns) {
         return new ScanOptions(
-                GlobList.of(patterns), links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+                GlobList.of(patterns),
+                links,
+                rehash,
+                ownFiles,
+                observer,
+                skipsEditorFiles,
+                screen,
+                carried,
+                usesGitignore);
     }
 
     public ScanOptions withLinks(SymbolicLinkPolicy links) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions withRehash(boolean rehash) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions withOwnFiles(Predicate<Path> ownFiles) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions withObserver(ScanObserver observer) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions withScreen(ScanScreen screen) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions carrying(Iterable<TreeEntry> carried) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
+    }
+
+    public ScanOptions usingGitignore(@Nullable Boolean usesGitignore) {
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried, usesGitignore);
     }
 
     public ScanOptions withoutEditorFiles() {
         return new ScanOptions(
-                excludes, links, rehash, ownFiles, observer, /* skipsEditorFiles= */ true, screen, carried);
+                excludes,
+                links,
+                rehash,
+                ownFiles,
+                observer,
+                /* skipsEditorFiles= */ true,
+                screen,
+                carried,
+                usesGitignore);
     }
 
     /** Whether a file of this name can have patterns that leave paths out. */

@@ -9,7 +9,7 @@ import { Notice } from '/kit/status.js';
 import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
-import { TaskDialog } from '/page/sharing/task.js';
+import { GitignoreDialog, TaskDialog } from '/page/sharing/task.js';
 
 /** @import { PushOptions, Tag, Version, WorkingCopy } from '/page/agent/types.js' */
 
@@ -109,8 +109,12 @@ export function WatchOption({ path, target, ...input }) {
 
 /** @param {{title: string, request: {name: string, options: ?PushOptions, watch: boolean}, onClose: () => void}} props */
 export function PushTask(props) {
+  const [gitignore, setGitignore] = useState(/** @type {{question?: string, isUsed?: boolean}} */ ({}));
+  const answer = (/** @type {boolean} */ isUsed) => setGitignore({ isUsed });
+  if (gitignore.question) return html`<${GitignoreDialog} title=${props.title} question=${gitignore.question} verb="Push" onAnswer=${answer} onClose=${props.onClose} />`;
+  const onRefusal = gitignore.isUsed === undefined ? { 'not-confirmed': (/** @type {string} */ question) => setGitignore({ question }) } : {};
   const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS, props.request);
-  return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
+  return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" request=${{ ...props.request, gitignore: gitignore.isUsed }} onRefusal=${onRefusal} outcome=${outcome} />`;
 }
 
 /**

@@ -81,9 +81,9 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
 
   /** @param {Error} error */
   function fail(error) {
-    if (error instanceof Refusal && error.findings.length > 0) ask(error.findings);
+    if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.findings[0]?.text ?? error.reason);
+    else if (error instanceof Refusal && error.findings.length > 0) ask(error.findings);
     else if (error instanceof Refusal && error.code === 'history-in-the-way' && route === 'updates') askForRoom(error.reason);
-    else if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.reason);
     else if (onFailure) setFailure(error.message);
     else offerRetry(error.message);
   }
@@ -122,6 +122,23 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
       ${warnings.first.map((text) => html`<p class="wrap">${text}</p>`)}
       ${warnings.total > MAX_WARNINGS && html`<p>And ${number(warnings.total - MAX_WARNINGS)} more.</p>`}
     <//>`}
+  <//>`;
+}
+
+/**
+ * Asks whether a folder's .gitignore files count.
+ *
+ * @param {{title: string, question: string, verb: string, onAnswer: (isUsed: boolean) => void, onClose: () => void}} props
+ */
+export function GitignoreDialog({ title, question, verb, onAnswer, onClose }) {
+  const actions = html`
+    <button type="button" onClick=${onClose}>Cancel</button>
+    <button type="button" onClick=${() => onAnswer(false)}>${verb} them too</button>
+    <button class="primary">Leave them out</button>
+  `;
+  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => onAnswer(true)} actions=${actions}>
+    <p class="wrap">${sentence(question)}</p>
+    <p class="muted">Such files are usually made by a build, and differ from machine to machine.</p>
   <//>`;
 }
 

@@ -36,7 +36,8 @@ export function PushAgainDialog({ copy, onUpdate, onClose }) {
   `;
   /** @param {PushPreview} preview */
   function next({ findings }) {
-    const concerns = findings.map(({ text }) => text);
+    // The push asks about .gitignore by itself.
+    const concerns = findings.filter(({ kind }) => kind !== 'GITIGNORED').map(({ text }) => text);
     return {
       label: concerns.length > 0 ? 'Push anyway' : 'Push',
       danger: concerns.length > 0,

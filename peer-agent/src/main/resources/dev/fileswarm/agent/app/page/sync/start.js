@@ -8,11 +8,11 @@ import { Icon } from '/kit/icon.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { get, post, sentence } from '/page/agent/api.js';
+import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { parseReaders, sourceAt, targetOf } from '/page/sharing/publish.js';
-import { TaskDialog } from '/page/sharing/task.js';
+import { GitignoreDialog, TaskDialog } from '/page/sharing/task.js';
 import { EVERYTHING, SelectionDialog } from '/page/sync/selection.js';
 
 /** @import { Invitation, PathSelection, People, Watch } from '/page/agent/types.js' */
@@ -170,15 +170,8 @@ export function SyncTask({ title, request, onStarted, onFailure, onClose }) {
   const [gitignore, setGitignore] = useState(/** @type {{question?: string, isUsed?: boolean}} */ ({}));
 
   if (gitignore.question) {
-    const actions = html`
-      <button type="button" onClick=${onClose}>Cancel</button>
-      <button type="button" onClick=${() => setGitignore({ isUsed: false })}>Sync them too</button>
-      <button class="primary">Leave them out</button>
-    `;
-    return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${() => setGitignore({ isUsed: true })} actions=${actions}>
-      <p class="wrap">${sentence(gitignore.question)}</p>
-      <p class="muted">Such files are usually made by a build, and differ from machine to machine.</p>
-    <//>`;
+    const answer = (/** @type {boolean} */ isUsed) => setGitignore({ isUsed });
+    return html`<${GitignoreDialog} title=${title} question=${gitignore.question} verb="Sync" onAnswer=${answer} onClose=${onClose} />`;
   }
   if (step === 'preview') {
     /** @param {{isPublic: boolean, fetched: number, published: number, setAside: number, deleted: number}} preview */

@@ -69,6 +69,25 @@ class PipedPushTest {
     }
 
     @Test
+    void a_dump_without_its_end_needs_consent_from_a_pipe_and_as_a_file(@TempDir Path folder) throws IOException {
+        String start = "-- MySQL dump 10.13\n";
+        succeed(anna.typing(start + "-- Dump completed\n"), "push", "-", "shop");
+        String file = Files.writeString(folder.resolve("shop.sql"), start).toString();
+
+        for (var ran : List.of(
+                anna.typing(start).run("push", "-", "shop"),
+                anna.run("push", file, "shop"),
+                anna.run("push", file, "other", "--dry-run"))) {
+            assertThat(ran.status()).isEqualTo(1);
+            assertThat(ran.err()).contains("MySQL dump", "cut short", "--allow incomplete");
+        }
+
+        assertThat(anna.run("versions", "shop").out()).doesNotContain("v2");
+        assertThat(piped()).isEmptyDirectory();
+        succeed(anna.typing(start), "push", "-", "shop", "--allow", "incomplete");
+    }
+
+    @Test
     void empty_input_needs_consent() {
         assertThat(anna.typing("").run("push", "-", "empty").err()).contains("standard input is empty");
         assertThat(piped()).isEmptyDirectory();

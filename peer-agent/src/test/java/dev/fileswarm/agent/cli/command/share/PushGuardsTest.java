@@ -125,8 +125,7 @@ class PushGuardsTest {
     }
 
     @Test
-    void losing_most_files_or_most_bytes_is_refused_unless_the_loss_is_small_or_a_checkpoint_comes()
-            throws IOException {
+    void losing_most_files_or_most_bytes_is_refused_unless_the_loss_is_small() throws IOException {
         String path = source.toString();
         succeed(anna, "push", path, "--exclude", "?", "--dry-run");
         succeed(anna, "push", path, "--exclude", "large", "--dry-run");
@@ -140,7 +139,7 @@ class PushGuardsTest {
         assertThat(anna.run("push", path, "--exclude", "large").err())
                 .contains("nothing was pushed", "most bytes are gone");
         Files.writeString(source.resolve("model.pt"), "weights");
-        succeed(anna, "push", path, "--exclude", "large");
+        assertThat(anna.run("push", path, "--exclude", "large").err()).contains("most bytes are gone");
     }
 
     @Test
