@@ -7,7 +7,6 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.IndexSeal;
-import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.RealPaths;
@@ -18,13 +17,16 @@ import dev.fileswarm.agent.content.tree.displaced.Journals;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.folder.served.SharedTrees;
+import dev.fileswarm.agent.folder.served.TreeSeeder;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.history.store.VersionStep;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.push.PushHistory;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -38,8 +40,10 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -198,7 +202,7 @@ public record HistoryRecorder(
         return new Intake.Originals() {
             @Override
             public boolean has(TreeEntry.File file) {
-                return file.sizeBytes() == 0 || published.find(file).findAny().isPresent();
+                return published.find(file).findAny().isPresent();
             }
 
             @Override
@@ -299,11 +303,42 @@ public record HistoryRecorder(
         return stored != null ? stored : artifacts.lookup().resolve(version).version();
     }
 
+    /**
+     * Takes the files that a subscriber is about to delete with a watch's version, and that the next version lacks. History takes none if
+     * the disk then had no room for another version, since the subscription could not free the recent ones.
+     *
+     * @param files each file with its entry in the next version, and its path
+     */
+    public void keepPruned(
+            ArtifactVersion version, boolean isWhole, Path index, Path folder, Map<EntryPair, Path> files)
+            throws IOException, InterruptedException {
+        if (!store.isOn() || !store.tryMakeRoom(folder, version.size())) return;
+        VersionStep.Holding holding = isWhole ? VersionStep.Holding.WHOLE : VersionStep.Holding.PART;
+if (!store.records(version.artifact()).has(version.number(), version.tree(), holding)) store.record(version, holding, index);
+        Intake intake = new Intake(
+                store,
+                new Intake.Origin(
+                        version.artifact(), version.number(), version.scope().isPrivate(), null, folder));
+        for (Map.Entry<EntryPair, Path> file : files.entrySet()) {
+            if (file.getKey().former() instanceof TreeEntry.File former)
+                intake.addLeaving(
+                        former,
+                        KeptFile.Reason.of(file.getKey()),
+                        file.getValue(),
+                        FileIdentity.of(file.getValue(), LinkOption.NOFOLLOW_LINKS),
+                        /* isIdle= */ true);
+        }
+        intake.finish();
+    }
+
     /** Finds out during a download whether to cache it, so that the next push has the originals of the edited files. */
-    public Supplier<Optional<LocalBytes>> cachingOf(TreeRequest tree) {
+    public Supplier<Optional<TreeSeeder.Caching>> cachingOf(TreeRequest tree) {
         if (!store.isOn() || tree.hardLinks() != null) return Optional::empty;
-        Optional<LocalBytes> kept = Optional.of(file -> Stream.of(
-                (into, offset) -> SteadyFile.readOnce(store.fileOf(tree.artifact(), file.content()), into, offset)));
+        Path originals = store.originals().folderOf(tree.artifact(), tree.scope());
+        Optional<TreeSeeder.Caching> kept = Optional.of(new TreeSeeder.Caching(
+                file -> Stream.of((into, offset) ->
+                        SteadyFile.readOnce(store.fileOf(tree.artifact(), file.content()), into, offset)),
+                (content, bytes) -> store.originals().tryCopy(new OriginalStore.Key(originals, content), bytes)));
         if ((tree.size() <= SMALL_BYTES && tree.files() <= SMALL_FILES)
                 || trees.workingCopies().recordsOf(tree.artifact()).stream()
                         .anyMatch(folder -> folder.lastPush() != null)) return () -> kept;

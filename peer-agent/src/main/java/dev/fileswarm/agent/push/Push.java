@@ -347,6 +347,7 @@ final class Push implements AutoCloseable {
     private Map<String, String> attributes(@Nullable ContentId cuts, Lineage base, Optional<String> salt) {
         Map<String, String> attributes = new HashMap<>(request.attributes());
         salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
+        if (supervisor.kind() != null) attributes.put(TreeRequest.WATCH_ATTRIBUTE, "1");
         if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
         patchName.ifPresent(name -> attributes.put(TreeRequest.PATCH_ATTRIBUTE, name.toString()));
         base.toAttribute().ifPresent(value -> attributes.put(TreeRequest.BASE_ATTRIBUTE, value));

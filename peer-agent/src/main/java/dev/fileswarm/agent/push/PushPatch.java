@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the patch of one push during its scan. A patch is only a hint, so no problem with it fails the push. */
 final class PushPatch implements ScanObserver, Closeable {
-    /** A record has eight attributes. The patch, the cut list, the scope and the writer may take one each. Only imports have others, and no base. */
+    /** A record has eight attributes. The patch, the cut list, the scope and the writer may take one each. Only imports have others, and neither a base nor a watch. */
     private static final int MAX_OTHER_ATTRIBUTES = 4;
 
     private final FormerVersions formerVersions;

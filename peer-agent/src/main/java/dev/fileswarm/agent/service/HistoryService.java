@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.HomeUsage;
 import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.agent.service.history.RestorePreview;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface HistoryService {
     HistoryUsage usage() throws AgentException, IOException;
+
+    /** Walks the home, unless it has lately and that took long. */
+    HomeUsage homeUsage() throws AgentException, IOException;
 
     /** Frees old files for a write that the agent does not make itself. Fails as a full disk does if that needs the room of recent ones. */
     void makeRoom(String folder, long neededBytes) throws AgentException, IOException;

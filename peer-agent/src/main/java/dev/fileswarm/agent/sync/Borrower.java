@@ -129,6 +129,14 @@ final class Borrower implements TeamFiles {
     }
 
     @Override
+    public boolean hasMemberWith(TreeId tree) {
+        return others.stream()
+                .anyMatch(member -> member.online()
+                        && member.report().hasAll()
+                        && tree.equals(member.report().tree()));
+    }
+
+    @Override
     public String limits() {
         if (sync.role() == SyncRole.READER) return "; a reader gets no former files from the other members";
         if (report.isOffline()) return "; the other members cannot be asked without the tracker";

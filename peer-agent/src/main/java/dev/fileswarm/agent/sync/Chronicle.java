@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.chain.Annex;
@@ -16,24 +15,21 @@ import dev.fileswarm.agent.history.store.Timeline;
 import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.sync.disk.RecentChanges;
 import dev.fileswarm.agent.sync.plan.Folder;
+import dev.fileswarm.agent.sync.store.SavedSync;
 import dev.fileswarm.agent.sync.store.StoredTable;
-import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Deletions;
 import dev.fileswarm.agent.sync.table.Obstacle;
-import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
 import dev.fileswarm.protocol.chain.ChainPosition;
 import dev.fileswarm.protocol.chain.Edit;
 import dev.fileswarm.protocol.chain.PathEntry;
-import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * Gives history each version of a sync as the table takes it, and the files that the user has overwritten.
  *
  * <p>A version's step is appended on the sync's thread, before the table commits, so history is never behind the table after a kill. The step
- * costs only its paths. If no step leads from history's last version, as after a checkpoint, all heads are recorded once. Files are copied on
- * another thread, and the cache has them until then. A failure of history does not stop the sync.
+ * costs only its paths. If no step leads from history's last version, as after a checkpoint, all heads are recorded once. Files are kept on
+ * another thread, and their originals stay until then. A failure of history does not stop the sync.
  *
  * <p>The sync's thread calls all methods.
  */
@@ -61,7 +57,7 @@ final class Chronicle implements AutoCloseable {
     /** After a failure, as on a full disk, all heads are not written again at every step. */
     private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** So many of the last versions are searched for overwritten files that a kill has left in the cache. */
+    /** So many of the last versions are searched for overwritten files that a kill has left among the originals. */
     private static final int MAX_RECOVERED_VERSIONS = 100;
 
     /** History holds each version's paths in memory, so a large change does not wait for the hourly thinning. */
@@ -75,7 +71,7 @@ final class Chronicle implements AutoCloseable {
     private final SyncRecord sync;
     private final StoredTable file;
     private final PathTable table;
-    private final SyncCache cache;
+    private final SyncOriginals originals;
     private final SyncedCopy copy;
     private final FolderModes modes;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
@@ -86,7 +82,7 @@ final class Chronicle implements AutoCloseable {
 
     private long retryNanos;
     private boolean isRegistered;
-    private boolean hasUncachedFiles;
+
     private boolean mayServeBodies = true;
 
     /** The number of the table's head; 0 before the first. */
@@ -94,14 +90,13 @@ final class Chronicle implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    Chronicle(SyncParts parts, SyncRecord sync, StoredTable file, PathTable table, SyncCache cache, SyncedCopy copy)
-            throws IOException {
+    Chronicle(SyncParts parts, SavedSync saved, StoredTable file, PathTable table, SyncedCopy copy) throws IOException {
         this.parts = parts;
         this.history = parts.history();
-        this.sync = sync;
+        this.sync = saved.get();
         this.file = file;
         this.table = table;
-        this.cache = cache;
+        this.originals = copy.originals();
         this.copy = copy;
         this.retryNanos = parts.clock().nanos();
         HistoryLog records = history.records(sync.artifact());
@@ -109,9 +104,12 @@ final class Chronicle implements AutoCloseable {
         ArtifactVersion version = signedHead().orElse(null);
         this.head = version == null ? 0 : version.number();
         this.isBehind = version == null || records.lastModes() == null || !history.hasWhole(version);
-        copy.findOriginalsIn(cache);
+
         if (!isBehind) readAllModes();
+        originals.prepare(file, saved.home().resolve("cache"));
         submit(() -> recoverOverwritten(records));
+        originals.open(
+                new SyncOriginals.Session(sync, file, thread, () -> saved.get().role() == SyncRole.WRITER));
     }
 
     private Optional<ArtifactVersion> signedHead() {
@@ -158,10 +156,7 @@ final class Chronicle implements AutoCloseable {
 
     /** Call this after each step, also after one that has failed. */
     void stepped() {
-        if (hasUncachedFiles && !expectsManyFiles()) {
-            hasUncachedFiles = false;
-            cacheAll();
-        }
+
         attempt(this::catchUp);
         attempt(() -> isRegistered = isRegistered || copy.register());
         if (!mayServeBodies
@@ -227,7 +222,7 @@ final class Chronicle implements AutoCloseable {
                 ArtifactVersion version = step.version();
                 boolean mayLackFiles = version.number() - 1 > lastKept
                         && version.pushedBy().equals(parts.machine().value())
-                        && step.undo().values().stream().anyMatch(this::isCached);
+                        && step.undo().values().stream().anyMatch(this::hasOriginal);
                 if (!mayLackFiles) continue;
                 for (List<EntryPair> changes : timeline.changesOf(version))
                     keepOverwritten(
@@ -238,9 +233,8 @@ final class Chronicle implements AutoCloseable {
         }
     }
 
-    private boolean isCached(String entry) {
-        return EntryText.parse("", entry) instanceof TreeEntry.File former
-                && cache.find(former.content()).isPresent();
+    private boolean hasOriginal(String entry) {
+        return EntryText.parse("", entry) instanceof TreeEntry.File former && originals.has(former.content());
     }
 
     private static Edit editOf(EntryPair change) {
@@ -261,7 +255,7 @@ final class Chronicle implements AutoCloseable {
         Modes before = history.records(sync.artifact()).modes().get(version);
         Intake intake =
                 new Intake(history, new Intake.Origin(sync.artifact(), version, isPrivate, before, sync.folder()));
-        List<ContentId> kept = new ArrayList<>();
+
         for (Edit edit : superseding) {
             TreeEntry.File former =
                     (TreeEntry.File) Objects.requireNonNull(EntryText.entryAt(edit.path(), edit.former()));
@@ -269,40 +263,21 @@ final class Chronicle implements AutoCloseable {
             intake.addOriginal(
                     former,
                     edit.next() instanceof PathEntry.File ? KeptFile.Reason.REPLACED : KeptFile.Reason.DELETED,
-                    new Originals());
-            kept.add(former.content());
+                    null);
         }
         intake.finish();
-        kept.forEach(cache::remove);
     }
 
-    private final class Originals implements Intake.Originals {
-        @Override
-        public boolean has(TreeEntry.File original) {
-            return original.sizeBytes() == 0 || cache.find(original.content()).isPresent();
-        }
-
-        @Override
-        public boolean preserve(TreeEntry.File original, Path target) throws IOException {
-            FileBytes bytes = cache.find(original.content()).orElse(FileBytes.of(target));
-            return FileBytes.extract(Stream.of(bytes), original.content(), target);
-        }
-    }
-
-    /** A writer caches what it receives, so that history gets that when the user overwrites it. */
+    /** A writer keeps originals of what it receives, so that history gets that when the user overwrites it. */
     void placed(List<Folder.Placement> placements, boolean isWriter) {
-        boolean cachesNew = !expectsManyFiles();
-        hasUncachedFiles |= isWriter && !cachesNew;
+        boolean keepsNew = !expectsManyFiles();
         submit(() -> {
-            for (Folder.Placement placement : placements) {
-                if (placement.row().disk().entry() instanceof PathEntry.File former) cache.remove(former.content());
-            }
             for (Folder.Placement placement : placements) {
                 String path = placement.row().path();
                 if (placement.next() != null) modes.read(path, path);
-                if (isWriter
-                        && !isClosed
-                        && (cachesNew || placement.row().base().exists())) cache(path, placement.next());
+                boolean isNew = !placement.row().base().exists();
+                if (isWriter && !isClosed && (keepsNew || !isNew) && placement.next() instanceof PathEntry.File placed)
+                    originals.keepReceived(placed.content(), PathNames.current().locate(sync.folder(), path), isNew);
             }
             recordModes();
         });
@@ -310,26 +285,6 @@ final class Chronicle implements AutoCloseable {
 
     private boolean expectsManyFiles() {
         return table.count(Obstacle.OfPlan.FETCHING) + table.count(PathTable.Index.DUE) >= MANY_FILES;
-    }
-
-    /** The same for the files that a new table has adopted, and for many new ones once they have all arrived. */
-    void cacheAll() {
-        StoredTable.Frozen rows = file.freeze();
-        submit(() -> {
-            try (rows) {
-                for (PathRow row : rows) {
-                    if (!isClosed) cache(row.path(), row.base().entry());
-                }
-            }
-        });
-    }
-
-    private void cache(String path, @Nullable PathEntry entry) {
-        if (entry instanceof PathEntry.File placed)
-            cache.keep(
-                    placed.content(),
-                    FileBytes.of(PathNames.current().locate(sync.folder(), path)),
-                    /* isOwn= */ false);
     }
 
     private interface Work {
@@ -354,6 +309,7 @@ final class Chronicle implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        originals.close();
         thread.close();
     }
 }

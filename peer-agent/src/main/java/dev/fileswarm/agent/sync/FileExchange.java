@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync;
 
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncRole;
@@ -14,7 +15,6 @@ import dev.fileswarm.agent.sync.remote.Serving;
 import dev.fileswarm.agent.sync.remote.SyncFetches;
 import dev.fileswarm.agent.sync.state.Event;
 import dev.fileswarm.agent.sync.store.StoredTable;
-import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
@@ -43,7 +43,7 @@ final class FileExchange implements AutoCloseable {
     private final SyncRecord sync;
     private final StoredTable file;
     private final PathTable table;
-    private final SyncCache cache;
+    private final SyncOriginals originals;
     private final Lender lender;
     private final Serving serving;
     private final SyncFetches fetches;
@@ -60,7 +60,7 @@ final class FileExchange implements AutoCloseable {
             SyncTiming timing,
             StoredTable file,
             PathTable table,
-            SyncCache cache,
+            SyncOriginals originals,
             Consumer<ContentId> onSupply)
             throws IOException {
         this.parts = parts;
@@ -68,7 +68,7 @@ final class FileExchange implements AutoCloseable {
         this.sync = host.saved().get();
         this.file = file;
         this.table = table;
-        this.cache = cache;
+        this.originals = originals;
         this.lender =
                 new Lender(sync.artifact(), parts.history(), host.saved().home().resolve("lent"), new LoanTerms());
         this.serving = new Serving(sync.artifact(), parts.transfers(), parts.hashes(), served);
@@ -82,7 +82,7 @@ final class FileExchange implements AutoCloseable {
                 this::findLocally,
                 this::findSimilar,
                 onSupply));
-        this.sources = new SyncSources(parts, sync.artifact(), timing, fetches, cache);
+        this.sources = new SyncSources(parts, sync.artifact(), timing, fetches, originals);
     }
 
     SyncSources sources() {
@@ -95,6 +95,7 @@ final class FileExchange implements AutoCloseable {
      * @param body the index of a version with a body, whose holders have files too; null if there is none
      */
     void dispatch(ArtifactVersion version, @Nullable ContentId body) {
+        originals.follow(version.scope());
         others = parts.library().filesOf(sync.artifact(), version.scope(), source -> !served.equals(source));
         fetches.dispatch(serving.follow(version.scope(), body));
     }
@@ -117,7 +118,6 @@ final class FileExchange implements AutoCloseable {
     /** @param isComplete whether the disk has all that it is to get */
     void rest(boolean isComplete) throws IOException {
         if (isComplete && fetches.isIdle()) new Staging(sync.folder()).delete();
-        cache.measure();
     }
 
     /** Ends the loans that are no longer used or allowed. Asks the tracker. Thread-safe. */
@@ -135,8 +135,20 @@ final class FileExchange implements AutoCloseable {
         @Override
         public Optional<FileBytes> find(ContentId content) {
             host.tell(Event.News.MEMBER_ASKS);
-            return cache.find(content)
-                    .or(() -> fetches.find(content))
+            // The original outlasts an edit during the transfer, but a large one takes long to verify.
+            return content.sizeBytes() > OriginalStore.MAX_SMALL_BYTES
+                    ? findCurrent(content).or(() -> findOriginal(content))
+                    : findOriginal(content).or(() -> findCurrent(content));
+        }
+
+        private Optional<FileBytes> findOriginal(ContentId content) {
+            boolean isServed = originals.has(content)
+                    && file.ask(() -> table.isPublished(content)).orElse(false);
+            return isServed ? originals.find(content) : Optional.empty();
+        }
+
+        private Optional<FileBytes> findCurrent(ContentId content) {
+            return fetches.find(content)
                     .or(() -> findOnDisk(
                             content,
                             row -> !row.isGuarded()
@@ -173,7 +185,7 @@ final class FileExchange implements AutoCloseable {
         } catch (IOException unreadable) {
             kept = Stream.empty();
         }
-        Stream<FileBytes> held = cache.find(content).or(() -> others.find(content)).stream();
+        Stream<FileBytes> held = originals.find(content).or(() -> others.find(content)).stream();
         return Stream.concat(
                 isInFolder ? findOnDisk(content, _ -> true).stream() : Stream.empty(), Stream.concat(held, kept));
     }

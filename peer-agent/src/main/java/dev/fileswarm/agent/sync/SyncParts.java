@@ -9,6 +9,7 @@ import dev.fileswarm.agent.download.transfer.Transfers;
 import dev.fileswarm.agent.download.tree.ChainVersions;
 import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.history.HistoryRecorder;
+import dev.fileswarm.agent.history.Protector;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.push.ListingSender;
@@ -43,6 +44,7 @@ public record SyncParts(
         ListingSender listings,
         TreePublisher publisher,
         HistoryRecorder recorder,
+        Protector protector,
         DiskRoom room,
         WorkBudget work,
         Clock clock,

@@ -30,7 +30,6 @@ import dev.fileswarm.agent.sync.state.TableView;
 import dev.fileswarm.agent.sync.state.Task;
 import dev.fileswarm.agent.sync.store.SavedSync;
 import dev.fileswarm.agent.sync.store.StoredTable;
-import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.Deletions;
 import dev.fileswarm.agent.sync.table.Local;
@@ -127,19 +126,19 @@ final class SyncSession implements AutoCloseable {
             opened.push(host.copy()::closeTable);
             this.table = new PathTable(file);
             this.version = file.version().orElse(null);
-            SyncCache cache = new SyncCache(home.resolve("cache"), parts.room());
+            SyncOriginals originals = host.copy().originals();
             ServedCheckpoint checkpoints = open(parts.openCheckpoint(home.resolve(CHECKPOINTS)));
-            this.chronicle = open(new Chronicle(parts, sync, file, table, cache, host.copy()));
+            this.chronicle = open(new Chronicle(parts, host.saved(), file, table, host.copy()));
             PathReview review =
                     new PathReview(root, sync.artifact(), parts.publisher().privateFolders());
             this.reads = open(new FileReads(
-                    new FileReads.Parts(root, timing, changes, review, cache, parts.hashes(), this::isWriter),
+                    new FileReads.Parts(root, timing, changes, review, originals, parts.hashes(), this::isWriter),
                     this::hashed));
             this.disk = new DiskFolder(
                     new DiskFolder.Parts(root, table, reads, review, parts.recorder(), this::tell, new FolderOwner()));
             this.watch = open(new FolderWatch(
                     root, host, timing, changes, file, table, disk, parts.work().newJob()));
-            this.exchange = open(new FileExchange(parts, host, timing, file, table, cache, this::supplyChanged));
+            this.exchange = open(new FileExchange(parts, host, timing, file, table, originals, this::supplyChanged));
             this.tag = new ChainTag(
                     sync, parts.artifacts(), parts.chains(), parts.history(), checkpoints, new TagListener());
             parts.recorder().recover(root, this::tell);
@@ -176,7 +175,7 @@ final class SyncSession implements AutoCloseable {
     private void adopt() throws IOException, InterruptedException {
         LeftFile.deleteStagedFor(sync.folder());
         if (table.state().marker() == 0) Adoption.run(parts, sync, table, disk);
-        if (isWriter()) chronicle.cacheAll();
+
         host.saved().note(SyncRecord::adopted);
     }
 

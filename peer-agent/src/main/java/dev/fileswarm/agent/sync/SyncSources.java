@@ -6,7 +6,6 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sync.disk.SyncTiming;
 import dev.fileswarm.agent.sync.plan.Sources;
 import dev.fileswarm.agent.sync.remote.SyncFetches;
-import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.table.Revision;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -32,7 +31,7 @@ final class SyncSources implements Sources {
     private final ArtifactId artifact;
     private final SyncTiming timing;
     private final SyncFetches fetches;
-    private final SyncCache cache;
+    private final SyncOriginals originals;
     private final Map<ContentId, Long> lostSinceNanos = new HashMap<>();
     private final Map<String, Boolean> absences = new HashMap<>();
     private Set<String> formerStates = Set.of();
@@ -40,12 +39,12 @@ final class SyncSources implements Sources {
     /** The records from which the former states are. History replaces them at each change. */
     private @Nullable HistoryLog indexed;
 
-    SyncSources(SyncParts parts, ArtifactId artifact, SyncTiming timing, SyncFetches fetches, SyncCache cache) {
+    SyncSources(SyncParts parts, ArtifactId artifact, SyncTiming timing, SyncFetches fetches, SyncOriginals originals) {
         this.parts = parts;
         this.artifact = artifact;
         this.timing = timing;
         this.fetches = fetches;
-        this.cache = cache;
+        this.originals = originals;
     }
 
     /** Forgets the answers of the tracker and of history. */
@@ -66,7 +65,7 @@ final class SyncSources implements Sources {
     public boolean isLost(ContentId content) {
         long nowNanos = parts.clock().nanos();
         return content.sizeBytes() > 0
-                && cache.find(content).isEmpty()
+                && !originals.has(content)
                 && nowNanos - lostSinceNanos.computeIfAbsent(content, _ -> nowNanos) >= timing.minuteNanos();
     }
 

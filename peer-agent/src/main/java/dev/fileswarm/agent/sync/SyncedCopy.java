@@ -13,7 +13,6 @@ import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.sync.store.StoredTable;
-import dev.fileswarm.agent.sync.store.SyncCache;
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.PathTable;
@@ -53,9 +52,8 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
 
     private final SyncParts parts;
     private final Path tableFile;
+    private final SyncOriginals originals;
     private volatile SyncRecord sync;
-
-    private volatile @Nullable SyncCache cache;
 
     // Only a thread that holds this object's monitor changes these two. A closed table still tells its last commit.
     private volatile @Nullable StoredTable table;
@@ -74,6 +72,8 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
         this.parts = parts;
         this.sync = sync;
         this.tableFile = tableFile;
+        this.originals = new SyncOriginals(parts, sync);
+        parts.protector().follow(originals);
         copies().follow(sync.folder(), sync.artifact(), this);
         try {
             read((commit, rows) -> {
@@ -114,8 +114,8 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
         state = State.CLOSED;
     }
 
-    void findOriginalsIn(SyncCache originals) {
-        cache = originals;
+    SyncOriginals originals() {
+        return originals;
     }
 
     /** Gives the folder a record, unless the table has no version yet. Returns whether it has one. */
@@ -211,8 +211,7 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
     /** An edit and a file that was ignored are in no version, so they are not found. */
     @Override
     public Stream<FileBytes> find(ContentId content) {
-        Optional<FileBytes> cached = Optional.ofNullable(cache).flatMap(originals -> originals.find(content));
-        return Stream.concat(cached.stream(), Stream.of(content).flatMap(_ -> findUnedited(content).stream()));
+        return findUnedited(content).stream();
     }
 
     private Optional<FileBytes> findUnedited(ContentId content) {
@@ -251,6 +250,7 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
     /** Leaves the folder an ordinary working copy. Call it when the sync's thread has ended, and before the table is deleted. */
     void end() {
         copies().stopFollowing(this);
+        parts.protector().stopFollowing(originals);
         close();
     }
 

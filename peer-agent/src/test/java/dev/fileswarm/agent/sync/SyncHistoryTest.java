@@ -83,19 +83,19 @@ class SyncHistoryTest extends SyncFixture {
     }
 
     @Test
-    void a_version_is_restorable_only_while_a_folder_has_its_files() throws Exception {
+    void a_readers_version_can_be_restored_only_while_a_folder_has_its_files() throws Exception {
         share(List.of(), List.of("carl"));
         trees("carl").sync(joining("carl", false), NOBODY);
         save("anna", "new.txt", "new");
         awaitFile("carl", "new.txt", "new");
         awaitEqual(List.of("anna", "carl"));
         agents.stop("anna");
-        assertThat(historyOf("carl").versions(ARTIFACT).getFirst().restorable()).isTrue();
+        assertThat(historyOf("carl").versions(ARTIFACT).getFirst()).matches(held -> held.inFolderOnly() && !held.restorable());
 
         agents.agent("carl").syncs().setPaused(folderOf("carl").toRealPath().toString(), true);
         Files.delete(folderOf("carl").resolve("new.txt"));
 
-        assertThat(historyOf("carl").versions(ARTIFACT).getFirst().restorable()).isFalse();
+        assertThat(historyOf("carl").versions(ARTIFACT).getFirst()).matches(held -> !held.inFolderOnly() && !held.restorable());
     }
 
     @Test

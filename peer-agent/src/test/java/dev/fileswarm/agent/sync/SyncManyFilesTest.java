@@ -49,7 +49,7 @@ class SyncManyFilesTest extends SyncFixture {
     }
 
     @Test
-    void a_writer_caches_many_received_files_once_they_have_arrived() throws Exception {
+    void a_writer_keeps_originals_of_many_received_files_once_they_have_arrived() throws Exception {
         Path prepared = Files.createDirectory(folder.resolve("prepared"));
         for (int number = 0; number < 1_050; number++)
             Files.writeString(prepared.resolve(number + ".txt"), "text " + number);
@@ -61,10 +61,8 @@ class SyncManyFilesTest extends SyncFixture {
 
         await().ignoreExceptions().untilAsserted(() -> {
             try (Stream<Path> files =
-                    Files.walk(HomeFile.STORE.in(agents.home("ben")).resolve("syncs"))) {
-                assertThat(files.filter(file -> file.getParent().endsWith("cache"))
-                                .count())
-                        .isGreaterThan(1_050);
+                    Files.walk(HomeFile.STORE.in(agents.home("ben")).resolve("originals"))) {
+                assertThat(files.filter(Files::isRegularFile).count()).isGreaterThan(1_050);
             }
         });
     }

@@ -167,7 +167,8 @@ class SyncRecordsTest extends SyncFixture {
         Files.writeString(log, records);
         Files.move(
                 log.resolveSibling(first),
-                fileInHome("table.mv").resolveSibling("cache").resolve(first));
+                fileInHome(new StreamHasher().hash(docs.resolve("a.txt")).toString())
+                        .resolveSibling(first));
 
         HistoryService history = agents.agent("anna").history();
         assertThat(textAt(history, Instant.MAX, "a.txt")).isEqualTo("second");

@@ -153,7 +153,7 @@ class SyncTest extends SyncFixture {
 
     private Path cachedCopyOf(Path file) throws Exception {
         String name = new StreamHasher().hash(file).toString();
-        try (Stream<Path> files = Files.walk(StoreFile.SYNCS.in(HomeFile.STORE.in(agents.home("anna"))))) {
+        try (Stream<Path> files = Files.walk(StoreFile.ORIGINALS.in(HomeFile.STORE.in(agents.home("anna"))))) {
             return files.filter(cached -> cached.endsWith(name)).findFirst().orElseThrow();
         }
     }

@@ -285,6 +285,7 @@ class PageTest {
         browser.reload();
         browser.await(".download-folder", into.toString());
         assertThat(Files.readString(folder.resolve("pete/config.toml"))).contains("limit-down = \"100KB/s\"");
+        browser.await(".facts", "Home in all");
         checkLook("agent-settings");
     }
 

@@ -30,8 +30,10 @@ import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.folder.served.TreeRemover;
 import dev.fileswarm.agent.folder.served.TreeSeeder;
+import dev.fileswarm.agent.history.CopyHolders;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.HistoryRoom;
+import dev.fileswarm.agent.history.Protector;
 import dev.fileswarm.agent.history.Recoveries;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
 import dev.fileswarm.agent.history.link.GuestLinkSubjects;
@@ -172,6 +174,16 @@ record DownloadServices(
         TreeEstimates estimates = new TreeEstimates(indexes, held, restorer);
         Path store = settings.file(HomeFile.STORE);
         RolloutWatches tagEvents = network.feed().watches();
+        CopyHolders copyHolders =
+                new CopyHolders(storage.trees(), recorder.store().originals(), artifacts);
+        copyHolders.adoptFormer();
+        Protector protector = new Protector(
+                recorder.store().originals(),
+                copyHolders::list,
+                () -> network.traffic().up().totalBytes()
+                        + network.traffic().down().totalBytes(),
+                Clock.system(),
+                Thread::sleep);
         SyncParts syncParts = new SyncParts(
                 network.tracker(),
                 tagEvents,
@@ -181,6 +193,7 @@ record DownloadServices(
                 network.listings(),
                 publisher,
                 recorder,
+                protector,
                 settings.room(),
                 storage.work(),
                 clock,
@@ -190,7 +203,14 @@ record DownloadServices(
                         new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log, tagEvents),
                         store)),
                 opened.add(new Syncs(syncParts, store)));
-        History history = new History(restorer, linkSubjects, indexes.chains(), watches.syncs()::teamOf);
+        opened.add(protector).start();
+        HomeMeter meter = new HomeMeter(settings.home());
+        History history = new History(
+                restorer,
+                linkSubjects,
+                indexes.chains(),
+                watches.syncs()::teamOf,
+                () -> meter.measure(protector.unprotected()));
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -212,7 +232,8 @@ record DownloadServices(
                 storage.library(),
                 artifacts,
                 settings.name()));
-        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets, storage.work());
+        TreeAccess access =
+                new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets, storage.work(), recorder);
         Subscriptions subscriptions = opened.add(new Subscriptions(
                 settings.home(),
                 settings.subscriptions(),

@@ -62,6 +62,7 @@ record StatusRoutes(
 
     void addTo(PageApi api) {
         api.query("now", this::now);
+        api.query("space", () -> agent.history().homeUsage());
         api.call("folder", String.class, FolderListing::of);
         api.call("folder/create", NewFolder.class, this::create);
         api.action("download-folder", String.class, path -> downloadFolder.set(guard.folder(path)));

@@ -15,6 +15,7 @@ public enum StoreFile {
     WATCHES("watches"),
     SYNCS("syncs"),
     HISTORY("history"),
+    ORIGINALS("originals"),
     LINKS("links"),
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),

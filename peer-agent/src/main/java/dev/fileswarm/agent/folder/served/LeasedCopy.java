@@ -29,10 +29,14 @@ public final class LeasedCopy implements HeldTree, AutoCloseable {
 
     /** The index, and then the cut list if this copy has one. */
     public List<MetadataSource> metadata() throws IOException {
-        Path index = tree.folder().metadata().index();
+        Path index = indexFile();
         return record().hasBody()
                 ? tree.metadata()
                 : List.of(new MetadataSource(new StreamHasher().hash(index), index));
+    }
+
+    public Path indexFile() {
+        return tree.folder().metadata().index();
     }
 
     public BaseContent bodyAsBase() {

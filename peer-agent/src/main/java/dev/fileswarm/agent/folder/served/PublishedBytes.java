@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -48,9 +49,9 @@ public final class PublishedBytes implements LocalBytes {
     private static List<FileBytes> find(SharedTree tree, TreeEntry.File wanted, boolean onDisk) {
         try (ServedFilesHandle.Lease lease = tree.open()) {
             TreeEntry.File file = lease.files().index().findEqual(wanted).orElse(null);
+            if (file == null) return List.of();
             List<FileBytes> places = new ArrayList<>();
-            tree.originals().find(wanted).ifPresent(places::add);
-            if (file == null) return Collections.unmodifiableList(places);
+
             Optional<Path> unchanged = onDisk ? lease.files().findUnchanged(file) : Optional.empty();
             if (unchanged.isPresent()) places.add(FileBytes.whileUnchanged(unchanged.get()));
             if (tree.isCached()) tree.cache().find(lease.files(), file).ifPresent(places::add);
@@ -60,11 +61,33 @@ public final class PublishedBytes implements LocalBytes {
         }
     }
 
-    /** Whether a copy has a file that its next push cannot lose: in a cache, a snapshot or a download. */
-    public boolean hasSafely(TreeEntry.File wanted) {
+    /**
+     * Whether a copy has a file that no edit can destroy: in a cache, a snapshot or a subscription's version.
+     *
+     * @param isEditable whether a download is a working copy
+     */
+    public boolean hasSafely(TreeEntry.File wanted, Predicate<ServedCopy> isEditable) {
         return newestFirst.stream()
-                .anyMatch(tree -> !find(tree, wanted, /* onDisk= */ tree.copy().origin() != ServedCopy.Origin.PUSHED)
+                .anyMatch(tree -> !find(
+                                tree,
+                                wanted,
+                                /* onDisk= */ switch (tree.copy().origin()) {
+                                    case PUSHED -> false;
+                                    case SNAPSHOT -> true;
+                                    case DOWNLOADED -> !isEditable.test(tree.copy());
+                                })
                         .isEmpty());
+    }
+
+    /** Gives each file of a copy that its cache lacks, with its path if it is unchanged there. */
+    public static void forEachUncached(SharedTree tree, BiConsumer<TreeEntry.File, Optional<Path>> action)
+            throws IOException {
+        try (ServedFilesHandle.Lease lease = tree.open()) {
+            for (TreeEntry.File file : lease.files().index().files()) {
+                if (!tree.cache().covers(lease.files(), file.bodyOffset(), file.bodyEnd()))
+                    action.accept(file, lease.files().findUnchanged(file));
+            }
+        }
     }
 
     /** Creates a file that is never to be changed, without syncing it, and returns whether a copy had it. A snapshot's file is linked. */

@@ -40,6 +40,7 @@ final class PushCache {
 
     private volatile boolean isClosed;
     private volatile boolean isRetired;
+    private volatile boolean isFilling;
 
     PushCache(Path folder, CacheBudget budget) {
         this.folder = folder;
@@ -83,6 +84,10 @@ final class PushCache {
         return uploads;
     }
 
+    boolean isFilling() {
+        return isFilling;
+    }
+
     boolean isRetired() {
         return isRetired;
     }
@@ -105,6 +110,7 @@ final class PushCache {
         }
         synchronized (filling) {
             try {
+                isFilling = true;
                 CachePlan plan = copy.cachePlan();
                 Map<String, Piece> pieces = makeRoom(plan);
                 List<Piece> missing =
@@ -118,6 +124,8 @@ final class PushCache {
             } catch (IOException | InterruptedException e) {
                 recordSize(storedBytes());
                 throw e;
+            } finally {
+                isFilling = false;
             }
         }
     }

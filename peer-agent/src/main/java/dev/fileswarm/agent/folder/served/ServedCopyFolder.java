@@ -149,8 +149,8 @@ public record ServedCopyFolder(Path path) {
         return path.resolve("cache");
     }
 
-    /** The folder of the {@link OriginalFiles}. */
-    Path originals() {
+    /** Where release 0.10.0 has kept the originals of a partial download. */
+    public Path originals() {
         return path.resolve("originals");
     }
 

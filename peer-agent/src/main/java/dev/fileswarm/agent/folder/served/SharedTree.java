@@ -66,7 +66,7 @@ public final class SharedTree implements ContentSource {
     private final ServedFilesHandle handle;
     private final PushCache cache;
     private final CopyFiles byId;
-    private final OriginalFiles originals;
+
     private final boolean isCached;
     private final ChunkSet edges;
     private final Listener listener;
@@ -108,7 +108,7 @@ public final class SharedTree implements ContentSource {
         this.handle = new ServedFilesHandle(copy, root, folder);
         this.cache = new PushCache(folder.cache(), budget);
         this.byId = new CopyFiles(this::openToServe, cache, this::mayServeFromCache);
-        this.originals = new OriginalFiles(folder.originals(), budget);
+
         this.isCached = isPushedInPlace() || Files.isDirectory(folder.cache());
         this.edges = folder.edges(body).stored();
         this.checks = work.newJob();
@@ -272,7 +272,7 @@ public final class SharedTree implements ContentSource {
     }
 
     /** The cache of a download serves only history. */
-    boolean isCached() {
+    public boolean isCached() {
         return isCached;
     }
 
@@ -351,8 +351,9 @@ public final class SharedTree implements ContentSource {
                 && copy.scope().equals(former.copy.scope())) cache.inherit(former.cache);
     }
 
-    OriginalFiles originals() {
-        return originals;
+    /** Whether the cache may be about to get more files. */
+    public boolean isFillingCache() {
+        return cache.isFilling();
     }
 
     PushCache cache() {
@@ -366,7 +367,7 @@ public final class SharedTree implements ContentSource {
         isCheckWanted = true;
     }
 
-    boolean isRetired() {
+    public boolean isRetired() {
         return cache.isRetired();
     }
 
@@ -465,7 +466,7 @@ public final class SharedTree implements ContentSource {
 
     void close() {
         cache.close();
-        originals.close();
+
         handle.close();
         checks.release();
     }

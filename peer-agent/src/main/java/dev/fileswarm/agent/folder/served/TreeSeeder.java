@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyCheck;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -33,6 +34,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,7 +59,7 @@ public final class TreeSeeder {
      * @param checkpoint the contents of the checkpoint that could be fetched, if the version is a change
      * @param present selects the files that the target has as the tree has them
      * @param event what the target's working copy records; null for a subscription
-     * @param caching gives the former bytes of the edited files if the copy is to be cached like a push
+     * @param caching empty unless the copy is to be cached like a push
      */
     public record Arrival(
             TreeRequest request,
@@ -68,13 +70,21 @@ public final class TreeSeeder {
             List<MetadataSource> checkpoint,
             PathFilter present,
             @Nullable FolderEvent event,
-            Supplier<Optional<LocalBytes>> caching) {
+            Supplier<Optional<Caching>> caching) {
         boolean isWhole() {
             return request.include().isEmpty()
                     && request.exclude().isEmpty()
                     && index.rootPath().isEmpty();
         }
     }
+
+    /**
+     * What the caching of a download uses.
+     *
+     * @param edited the former bytes of the files that the user has edited
+     * @param keepOriginal copies a file to the store of originals, and tells whether that has it
+     */
+    public record Caching(LocalBytes edited, BiPredicate<ContentId, FileBytes> keepOriginal) {}
 
     /** Fills the block hashes and identities of a new copy, and its manifest if it has a body. */
     private interface HashSource {
@@ -210,12 +220,10 @@ public final class TreeSeeder {
             if (!hasBody) folder.addCheckpoint(arrival.checkpoint());
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
-            Optional<LocalBytes> edited = arrival.caching().get();
-            boolean isCached = edited.isPresent() && arrival.isWhole() && hasBody;
+            Optional<Caching> caching = arrival.caching().get();
+            boolean isCached = caching.isPresent() && arrival.isWhole() && hasBody;
             if (isCached) Files.createDirectory(folder.cache());
-            else if (edited.isPresent())
-                new OriginalsCollector(trees, arrival.request(), arrival.target(), folder)
-                        .collect(arrival.index(), arrival.present());
+            else if (caching.isPresent()) new OriginalsCollector(trees, arrival, caching.get()).collect();
             boolean isWholeVersion =
                     arrival.request().hardLinks() != null && arrival.present().selectsAll();
             if (isWholeVersion) folder.syncExceptManifest();
@@ -237,7 +245,7 @@ public final class TreeSeeder {
                                 added,
                                 arrival.index().fileCount(),
                                 /* afresh= */ false,
-                                edited.orElseThrow().or(fetched));
+                                caching.orElseThrow().edited().or(fetched));
         } catch (IOException | UncheckedIOException e) {
             log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
         } finally {

@@ -23,6 +23,6 @@ public interface SyncedBase {
     /** Writes the index and the identities of the base, without syncing them. Returns what the base is; empty if there is none yet. */
     Optional<FolderEvent> write(TreeMetadata into) throws IOException;
 
-    /** The places that should have a content of the base, or one that the user has just overwritten. */
+    /** The places that should have a content of the base. */
     Stream<FileBytes> find(ContentId content);
 }

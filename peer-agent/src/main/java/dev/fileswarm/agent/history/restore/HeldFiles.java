@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
+import dev.fileswarm.agent.folder.served.ServedCopy;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.working.SyncedBase;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
@@ -14,10 +15,12 @@ import dev.fileswarm.agent.history.store.HistoryLog;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Loan;
+import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.history.store.Timeline;
 import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -36,13 +39,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the files of an artifact: in history, in the served copies, in a working copy, or at the other members of its sync. Not thread-safe. */
 final class HeldFiles implements LocalBytes, Closeable {
-    /** No cache holds a larger file. */
+    /** A larger file takes too long to verify for each range. */
     private static final long MAX_VERIFIED_BYTES = 256 << 20;
 
     /** For more files, one pass over the last version's index costs less than looking at the disk, or asking a sync's table. */
@@ -52,6 +56,9 @@ final class HeldFiles implements LocalBytes, Closeable {
     private final Timeline timeline;
     private final PublishedBytes published;
     private final WorkingCopies workingCopies;
+    private final OriginalStore originals;
+    private final List<Path> originalFolders;
+    private final Set<String> editablePaths;
     private final Set<FileIdentity> verified;
     private final @Nullable TeamFiles team;
     private final List<Loan> loans;
@@ -91,6 +98,15 @@ final class HeldFiles implements LocalBytes, Closeable {
                                 .anyMatch(step -> step.version().scope().equals(copy.scope())));
         this.workingCopies = trees.workingCopies();
         this.synced = workingCopies.syncedBasesOf(artifact);
+        this.editablePaths = workingCopies.recordsOf(artifact).stream()
+                .map(FolderStatus::path)
+                .collect(Collectors.toSet());
+        this.originals = store.originals();
+        this.originalFolders = timeline.records().steps().stream()
+                .map(step -> step.version().scope())
+                .distinct()
+                .map(scope -> store.originals().folderOf(artifact, scope))
+                .toList();
     }
 
     ArtifactId artifact() {
@@ -215,7 +231,31 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** Whether history has the file, or will get it when it is superseded. */
     boolean isSafeFromEdits(TreeEntry.File file) {
-        return isKept(file) || published.hasSafely(file);
+return isSafe(file, _ -> false);
+}
+
+private boolean isSafe(TreeEntry.File file, Predicate<ServedCopy> isEditable) {
+        // An original that moves to history meanwhile is there before it leaves the store.
+        return file.sizeBytes() == 0
+                || findOriginal(file).findAny().isPresent()
+                || isKept(file)
+                || published.hasSafely(file, isEditable);
+    }
+
+    /** The same even if the user edits a download. The history of any member that is online counts too. */
+    boolean survivesEdits(TreeEntry.File file) {
+        List<VersionStep> steps = records().steps();
+        boolean isWithMember = team != null
+                && !steps.isEmpty()
+                && team.hasMemberWith(steps.getLast().version().tree())
+                && isCurrent(file.content());
+        return isWithMember || isLent(file.content()) || isSafe(file, copy -> editablePaths.contains(copy.path()));
+    }
+
+    private Stream<FileBytes> findOriginal(TreeEntry.File file) {
+        return originalFolders.stream()
+                .flatMap(folder -> originals.locate(new OriginalStore.Key(folder, file.content())).stream())
+                .map(FileBytes::of);
     }
 
     private boolean isKept(TreeEntry.File file) {
@@ -236,16 +276,14 @@ final class HeldFiles implements LocalBytes, Closeable {
         LocalBytes borrowed = _ -> team == null
                 ? Stream.empty()
                 : file.sizeBytes() == 0 ? Stream.of((_, _) -> {}) : team.find(file.content()).stream();
-        // A sync may move an overwritten file from its cache to history between two of these looks.
-        return kept.or(borrowed)
-                .or(this::findOutside)
-                .or(synced.isEmpty() ? LocalBytes.NONE : kept)
-                .find(file);
+        // An original may move to history between two of these looks.
+        return kept.or(borrowed).or(this::findOutside).or(kept).find(file);
     }
 
     private Stream<FileBytes> findOutside(TreeEntry.File file) {
         boolean isOneOfMany = ++searches > MAX_DISK_FIRST_LOOKUPS;
         return published
+                .or(this::findOriginal)
                 .or(_ -> checkouts(/* areSynced= */ false).flatMap(checkout -> checkout.find(file)))
                 .or(_ -> isOneOfMany
                         ? checkouts(/* areSynced= */ true).flatMap(checkout -> checkout.find(file))

@@ -29,6 +29,7 @@ import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.HomeUsage;
 import dev.fileswarm.agent.service.history.PastState;
 import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.agent.service.history.RestorePreview;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,13 +69,16 @@ public final class History implements HistoryService {
     private final Artifacts artifacts;
     private final GuestLinkSubjects links;
     private final Reviver reviver;
+    private final Supplier<HomeUsage> homeUsage;
     private final Function<ArtifactId, Optional<TeamFiles>> teams;
 
     public History(
             Restorer restorer,
             GuestLinkSubjects links,
             ChainReader chains,
-            Function<ArtifactId, Optional<TeamFiles>> teams) {
+            Function<ArtifactId, Optional<TeamFiles>> teams,
+            Supplier<HomeUsage> homeUsage) {
+        this.homeUsage = homeUsage;
         this.teams = teams;
         this.links = links;
         this.restorer = restorer;
@@ -117,6 +122,11 @@ public final class History implements HistoryService {
     @Override
     public HistoryUsage usage() throws IOException {
         return store.usage();
+    }
+
+    @Override
+    public HomeUsage homeUsage() {
+        return homeUsage.get();
     }
 
     @Override

@@ -36,14 +36,20 @@ final class PathStates implements Timeline.Visitor {
             @Nullable String content,
             long files,
             long size,
-            boolean isRestorable,
+            boolean isHeld,
+            boolean isSafe,
             boolean isOutOfRoom) {}
+
+    /** Once so many files of a version would not survive an edit, its others are not examined. */
+    private static final int MAX_EXPOSED = 1_000;
 
     private final HeldFiles held;
     private final String path;
     private final NavigableMap<Long, State> states = new TreeMap<>();
     private final Set<String> missing = new HashSet<>();
     private final Set<String> evicted = new HashSet<>();
+    private final Set<String> exposed = new HashSet<>();
+    private boolean hasUnexamined;
     private boolean areAllHeld;
     private long fingerprint;
     private @Nullable String content;
@@ -96,6 +102,8 @@ final class PathStates implements Timeline.Visitor {
         areAllHeld = held.hasServedCopyOf(version);
         missing.clear();
         evicted.clear();
+        exposed.clear();
+        hasUnexamined = false;
         content = null;
         fingerprint = 0;
         files = 0;
@@ -108,9 +116,13 @@ final class PathStates implements Timeline.Visitor {
         count(change.former(), 1);
         missing.remove(change.any().path());
         evicted.remove(change.any().path());
+        exposed.remove(change.any().path());
         if (change.former() instanceof TreeEntry.File file && !areAllHeld && !held.has(file)) {
             missing.add(file.path());
             if (held.wasEvicted(file)) evicted.add(file.path());
+        } else if (change.former() instanceof TreeEntry.File file && !hasUnexamined) {
+            if (!held.survivesEdits(file)) exposed.add(file.path());
+            hasUnexamined = exposed.size() > MAX_EXPOSED;
         }
         if (change.any().path().equals(path))
             content = change.former() instanceof TreeEntry.File file
@@ -136,12 +148,21 @@ final class PathStates implements Timeline.Visitor {
         if (isListed)
             states.putIfAbsent(
                     version.number(),
-                    new State(version, fingerprint, content, files, size, missing.isEmpty(), !evicted.isEmpty()));
+                    new State(
+                            version,
+                            fingerprint,
+                            content,
+                            files,
+                            size,
+                            missing.isEmpty(),
+                            exposed.isEmpty() && !hasUnexamined,
+                            !evicted.isEmpty()));
     }
 
     List<HeldVersion> versions() {
         return states.descendingMap().values().stream()
-                .map(state -> new HeldVersion(state.version(), state.isRestorable()))
+                .map(state -> new HeldVersion(
+                        state.version(), state.isHeld() && state.isSafe(), state.isHeld() && !state.isSafe()))
                 .toList();
     }
 
@@ -188,7 +209,8 @@ final class PathStates implements Timeline.Visitor {
                 state.content(),
                 state.files(),
                 state.size(),
-                state.isRestorable() && change != Change.REMOVED,
+                state.isHeld() && state.isSafe() && change != Change.REMOVED,
+                state.isHeld() && !state.isSafe(),
                 state.isOutOfRoom());
     }
 
@@ -203,6 +225,7 @@ final class PathStates implements Timeline.Visitor {
                 1,
                 file.file().sizeBytes(),
                 isRestorable,
+                /* inFolderOnly= */ false,
                 isOutOfRoom);
     }
 }

@@ -31,6 +31,9 @@ public interface TeamFiles extends Closeable {
     /** Whether a member is online that has all files of the newest version. */
     boolean hasWholeMember();
 
+    /** Whether a member is online that has all files of this tree. */
+    boolean hasMemberWith(TreeId tree);
+
     /** Why this machine may get less than the members have kept, as the end of a sentence; empty if nothing is known to limit it. */
     String limits();
 

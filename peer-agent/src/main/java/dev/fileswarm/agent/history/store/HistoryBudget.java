@@ -130,7 +130,7 @@ final class HistoryBudget {
         return place -> byPlace.getOrDefault(place, UNKNOWN_DISK);
     }
 
-    private long storedOn(HistoryDisk disk, long homeDisk) throws IOException {
+    long storedOn(HistoryDisk disk, long homeDisk) throws IOException {
         ToLongFunction<String> diskOf = disks(homeDisk);
         return count().bytesByPlace.entrySet().stream()
                 .filter(place -> diskOf.applyAsLong(place.getKey()) == disk.id())

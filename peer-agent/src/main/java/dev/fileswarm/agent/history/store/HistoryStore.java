@@ -63,7 +63,11 @@ public final class HistoryStore {
     /** The most that a copy into history leaves free on its disk, beyond the reserved space. */
     private static final long HEADROOM_BYTES = 16 << 20;
 
+    /** However full history is, the originals get an eighth of its budget, up to this. */
+    private static final long MIN_ORIGINALS_BYTES = 256 << 20;
+
     private final Path root;
+    private final OriginalStore originals;
     private final HistorySize size;
     private final Shelves shelves;
     private final DiskRoom room;
@@ -93,6 +97,20 @@ public final class HistoryStore {
         this.clock = new HistoryClock(root.resolve("clock.json"), time);
         this.folders = new HistoryFolders(root, time);
         this.budget = new HistoryBudget(folders, shelves, size, time, clock, pins);
+        this.originals = new OriginalStore(StoreFile.ORIGINALS.in(storeFolder), room, this::budgetOfOriginals);
+    }
+
+    public OriginalStore originals() {
+        return originals;
+    }
+
+    private long budgetOfOriginals() throws IOException {
+        HistoryDisk disk = HistoryDisk.of(nearestFolder(), room);
+        long budgetBytes = size.onDiskOf(disk.totalBytes());
+        synchronized (this) {
+            return Math.max(
+                    budgetBytes - budget.storedOn(disk, disk.id()), Math.min(MIN_ORIGINALS_BYTES, budgetBytes / 8));
+        }
     }
 
     /** Deletes what a killed agent has left half done. Call it before any other method. */
@@ -306,6 +324,7 @@ public final class HistoryStore {
     /** Brings history back within its limit on the disk of a folder that has just got files. A failure only delays that. */
     void trim(Path folder) {
         try {
+            originals.giveWay(0);
             HistoryDisk disk = HistoryDisk.of(folder, room);
             synchronized (this) {
                 if (!budget.trim(disk, homeDisk())) return;
@@ -322,7 +341,7 @@ public final class HistoryStore {
     }
 
     /**
-     * Frees as much as a write to a folder lacks, if that makes it fit. The oldest files go first.
+     * Frees as much as a write to a folder lacks, if that makes it fit. The originals go first, and then the oldest files.
      *
      * @param mayTakeRecent whether the first and last states of the past day may go too
      * @return those states, if they may not go and the write needs their room; nothing is freed then
@@ -332,16 +351,25 @@ public final class HistoryStore {
             if (neededBytes <= 0 || !Files.isDirectory(root)) return Optional.empty();
             HistoryDisk disk = HistoryDisk.of(folder, room).less(neededBytes);
             if (!disk.isTight()) return Optional.empty();
-            Optional<RecentFiles> obstacle;
+            HistoryDisk freed = disk.less(disk.id() == homeDisk() ? -originals.usedBytes() : 0);
             synchronized (this) {
-                obstacle = budget.giveWay(disk, homeDisk(), mayTakeRecent);
+                if (budget.storedOn(freed, homeDisk()) + freed.spareBytes() < 0) return Optional.empty();
+                Optional<RecentFiles> obstacle = budget.giveWay(freed, homeDisk(), mayTakeRecent);
+                if (obstacle.isPresent()) return obstacle;
             }
-            if (obstacle.isEmpty()) sweepShelvesOn(disk);
-            return obstacle;
+            if (disk.id() == homeDisk()) originals.giveWay(neededBytes);
+            sweepShelvesOn(disk);
+            return Optional.empty();
         } catch (IOException e) {
             log.info("history cannot make room in {}: {}", folder, e.toString());
             return Optional.empty();
         }
+    }
+
+    /** The same without taking recent files. Returns whether the write fits. */
+    public boolean tryMakeRoom(Path folder, long neededBytes) throws IOException {
+        return giveWay(folder, neededBytes, /* mayTakeRecent= */ false).isEmpty()
+                && room.spareBytes(folder) >= neededBytes;
     }
 
     public synchronized HistoryUsage usage() throws IOException {
@@ -390,6 +418,7 @@ public final class HistoryStore {
 
     /** Erases an artifact's history durably, and returns whether it had any. A shelf whose disk is absent is swept when that is back. */
     public boolean erase(ArtifactId artifact) throws IOException {
+        originals.erase(originals.folderOf(artifact));
         return erase(artifact, folder -> {
             if (!Files.exists(folder.path())) return false;
             folder.delete();

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,8 +49,8 @@ import org.slf4j.LoggerFactory;
  *   <li>It is renamed onto a {@linkplain Shelves shelf} beside its folder.
  * </ol>
  *
- * <p>An <em>original</em> is a file that its user has already overwritten, and that a cache or a snapshot still has. It is kept only
- * within the budget, since it needs new space.
+ * <p>An <em>original</em> is a file that its user has already overwritten, and that the {@link OriginalStore}, a cache or a snapshot still
+ * has. It is linked from the store. A copy from elsewhere is made only within the budget, since it needs new space.
  */
 public final class Intake {
     private static final Logger log = LoggerFactory.getLogger(Intake.class);
@@ -73,7 +74,7 @@ public final class Intake {
             @Nullable Modes modes,
             Path target) {}
 
-    /** Finds the originals of files. */
+    /** Finds the originals of files outside the {@link OriginalStore}. */
     public interface Originals {
         boolean has(TreeEntry.File file);
 
@@ -95,7 +96,10 @@ public final class Intake {
         KeptFile.Reason reason();
     }
 
-    private record Original(TreeEntry.File file, KeptFile.Reason reason, Originals source) implements Candidate {}
+    private record Original(
+            TreeEntry.File file,
+            KeptFile.Reason reason,
+            @Nullable Originals source) implements Candidate {}
 
     private record Leaving(
             TreeEntry.File file, KeptFile.Reason reason, Path path, FileIdentity identity, boolean isIdle)
@@ -105,18 +109,27 @@ public final class Intake {
     private final Origin origin;
     private final List<Candidate> batch = new ArrayList<>();
     private final Outcome outcome = new Outcome(new TreeMap<>(), new LinkedHashMap<>());
+    private final List<Path> originalFolders;
     private long needlessCopyBytes;
     private long originalBytes;
 
     public Intake(HistoryStore store, Origin origin) {
         this.store = store;
         this.origin = origin;
+        this.originalFolders = store.originals().foldersOf(origin.artifact());
     }
 
-    public void addOriginal(TreeEntry.File file, KeptFile.Reason reason, Originals source)
+    public void addOriginal(TreeEntry.File file, KeptFile.Reason reason, @Nullable Originals source)
             throws IOException, InterruptedException {
-        if (source.has(file) || Files.exists(store.fileOf(origin.artifact(), file.content())))
+        boolean isHeld = file.sizeBytes() == 0
+                || keysOf(file).anyMatch(store.originals()::has)
+                || (source != null && source.has(file));
+        if (isHeld || Files.exists(store.fileOf(origin.artifact(), file.content())))
             add(new Original(file, reason, source));
+    }
+
+    private Stream<OriginalStore.Key> keysOf(TreeEntry.File file) {
+        return originalFolders.stream().map(folder -> new OriginalStore.Key(folder, file.content()));
     }
 
     /**
@@ -183,7 +196,10 @@ public final class Intake {
                     copies.add(file);
             }
             for (Candidate candidate : batch) {
-                if (!(candidate instanceof Original) || isStaged(candidate) || tryReuse(candidate)) continue;
+                if (!(candidate instanceof Original)
+                        || isStaged(candidate)
+                        || tryLinkOriginal(candidate)
+                        || tryReuse(candidate)) continue;
                 boolean isInBudget = originalBytes + costOf(candidate) <= budgetBytes;
                 if (isInBudget) originalBytes += costOf(candidate);
                 (isInBudget ? copies : evicted).add(candidate);
@@ -195,6 +211,7 @@ public final class Intake {
             if (kept.isEmpty() && evicted.isEmpty()) return;
             store.add(origin.artifact(), describe(kept), describe(evicted), staged.values());
             kept.forEach(Intake.this::accept);
+            kept.stream().flatMap(file -> keysOf(file.file())).forEach(store.originals()::remove);
             store.trim(scratch);
         }
 
@@ -210,6 +227,21 @@ public final class Intake {
             if (!isFinal(file) || !Placement.tryLink(targetOf(file), file.path())) return false;
             FileAccess.current().keepPrivate(targetOf(file));
             staged.put(file.file().content(), targetOf(file));
+            return true;
+        }
+
+        private boolean tryLinkOriginal(Candidate candidate) throws IOException {
+            Path original = keysOf(candidate.file())
+                    .flatMap(key -> store.originals().find(key).stream())
+                    .findFirst()
+                    .orElse(null);
+            if (original == null) return false;
+            try {
+                Placement.linkOrCopy(original, targetOf(candidate));
+            } catch (NoSuchFileException e) {
+                return false; // it has just given way
+            }
+            staged.put(candidate.file().content(), targetOf(candidate));
             return true;
         }
 
@@ -250,7 +282,10 @@ public final class Intake {
 
     private static boolean copy(Candidate candidate, Path target) throws IOException {
         return switch (candidate) {
-            case Original original -> original.source().preserve(original.file(), target);
+            case Original original ->
+                original.source() == null
+                        ? original.file().sizeBytes() == 0 && Files.exists(Files.createFile(target))
+                        : original.source().preserve(original.file(), target);
             case Leaving file ->
                 FileBytes.extract(
                         Stream.of(FileBytes.of(file.path())), file.file().content(), target);

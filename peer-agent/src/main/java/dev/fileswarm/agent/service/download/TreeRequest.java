@@ -56,9 +56,12 @@ public record TreeRequest(
     /** The attribute that marks the versions of a synced folder. See {@code SyncMark}. */
     public static final String SYNC_ATTRIBUTE = "sync";
 
+    /** The attribute that marks the versions of a watched folder, whose subscribers keep history. */
+    public static final String WATCH_ATTRIBUTE = "watch";
+
     /** The attributes that only guide updates, and so do not tell versions apart. */
     public static final Set<String> HINT_ATTRIBUTES =
-            Set.of(CUTS_ATTRIBUTE, PATCH_ATTRIBUTE, BASE_ATTRIBUTE, SYNC_ATTRIBUTE);
+            Set.of(CUTS_ATTRIBUTE, PATCH_ATTRIBUTE, BASE_ATTRIBUTE, SYNC_ATTRIBUTE, WATCH_ATTRIBUTE);
 
     /** The tag that led to the version, and whether only a released version was wanted. */
     public record Choice(String tag, boolean released) {}

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param time when it was pushed, or else when it was superseded
  * @param content null unless it is a file
  * @param files with {@code size}, all at and below the path
+ * @param restorable whether it can be restored, also after the user has overwritten the files in the folder
+ * @param inFolderOnly whether it can be restored only while some files in the folder stay as they are
  * @param outOfRoom whether it cannot be restored because history has had no room for a file of it
  */
 public record PathRevision(
@@ -24,10 +26,21 @@ public record PathRevision(
         long files,
         long size,
         boolean restorable,
+        boolean inFolderOnly,
         boolean outOfRoom) {
     public PathRevision asMove() {
         return new PathRevision(
-                path, Change.MOVED, version, skippedFrom, time, content, files, size, restorable, outOfRoom);
+                path,
+                Change.MOVED,
+                version,
+                skippedFrom,
+                time,
+                content,
+                files,
+                size,
+                restorable,
+                inFolderOnly,
+                outOfRoom);
     }
 
     /** How a state has come about. */

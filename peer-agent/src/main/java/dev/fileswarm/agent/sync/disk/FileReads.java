@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync.disk;
 
+import dev.fileswarm.agent.history.store.OriginalStore;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
@@ -22,7 +23,7 @@ import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.swarm.library.FileHashes;
-import dev.fileswarm.agent.sync.store.SyncCache;
+
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -68,17 +69,23 @@ public final class FileReads implements AutoCloseable {
         void hashed(PathRow asked, Local result);
     }
 
-    /**
+    /** Gets each file that may be published, before its result is told. Many threads call it. */
+public interface Keeper {
+/** @param isNew whether the path is not synced yet */
+void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boolean isNew);
+}
+
+/**
      * What the reads use.
      *
-     * @param isWriter whether a file may be published, and so needs a review and a copy in the cache
+     * @param isWriter whether a file may be published, and so needs a review and an original
      */
     public record Parts(
             Path root,
             SyncTiming timing,
             RecentChanges changes,
             PathReview review,
-            SyncCache cache,
+            Keeper originals,
             FileHashes hashes,
             BooleanSupplier isWriter) {}
 
@@ -149,8 +156,7 @@ public final class FileReads implements AutoCloseable {
         @GuardedBy("this")
         private final Map<String, PathRow> running = new HashMap<>();
 
-        private SyncCache.@Nullable Import imported;
-        private long importedNanos;
+        
 
         Lane(int maxBatch) {
             this.maxBatch = maxBatch;
@@ -190,13 +196,7 @@ public final class FileReads implements AutoCloseable {
             }
         }
 
-        /** Large batches that follow each other within a minute are one import. */
-        SyncCache.Import currentImport() {
-            if (imported == null || System.nanoTime() - importedNanos > parts.timing.minuteNanos())
-                imported = parts.cache.beginImport();
-            importedNanos = System.nanoTime();
-            return imported;
-        }
+        
     }
 
     private List<Job> read(List<Job> jobs, Lane lane) throws InterruptedException {
@@ -206,11 +206,11 @@ public final class FileReads implements AutoCloseable {
         dropListedFiles(jobs);
         if (!parts.isWriter.getAsBoolean()) return jobs;
         keepBackPrivateFiles(jobs);
-        cacheAll(jobs, jobs.size() < MIN_PARALLEL_FILES ? null : lane.currentImport());
+        keepOriginals(jobs);
         return jobs;
     }
 
-    /** A line may have come since the files were examined. What was written after it must reach neither the cache nor the table. */
+    /** A line may have come since the files were examined. What was written after it must reach neither the originals nor the table. */
     private void dropListedFiles(List<Job> jobs) {
         IgnoreRules rules = new IgnoreRules(parts.root, ScanOptions.DEFAULT);
         for (Job job : jobs) {
@@ -228,14 +228,11 @@ public final class FileReads implements AutoCloseable {
     }
 
     /** One thread tries all equal files, since the first of them may have changed by now. */
-    private void cacheAll(List<Job> jobs, SyncCache.@Nullable Import imported) throws InterruptedException {
+    private void keepOriginals(List<Job> jobs) throws InterruptedException {
         Map<ContentId, List<Runnable>> copies = new LinkedHashMap<>();
         for (Job job : jobs) {
             if (!(job.result.entry() instanceof PathEntry.File file) || job.row.isGuarded()) continue;
-            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(() -> {
-                if (imported != null && !job.row.isTracked()) imported.keep(file.content(), job.source());
-                else parts.cache.keep(file.content(), job.source(), /* isOwn= */ isNews(job.row, file));
-            });
+            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(() -> parts.originals.keep(file.content(), new OriginalStore.Source(job.file, job.result.identity()), job.source(), /* isNew= */ !job.row.isTracked()));
         }
         forEach(copies.values(), equal -> equal.forEach(Runnable::run));
     }

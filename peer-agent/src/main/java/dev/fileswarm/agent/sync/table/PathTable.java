@@ -59,6 +59,8 @@ public final class PathTable implements TreeState {
         HOLDING('o'),
         /** The rows whose disk is to get a file, by content. */
         WANTING('w'),
+        /** The rows whose disk has had the head's file and has lost it, by that content. */
+        OVERWRITTEN('x'),
         /** The possible targets of moves, by the identity of what the disk has. */
         ARRIVALS('a'),
         /** The possible sources of moves, by the identity of the base. */
@@ -244,6 +246,12 @@ public final class PathTable implements TreeState {
             case UNREAD -> isAwaited(row) ? index.prefix : null;
             case HOLDING -> disk.entry() instanceof PathEntry.File file ? index.prefixOf(file.content()) : null;
             case WANTING -> wanted == null ? null : index.prefixOf(wanted.content());
+            case OVERWRITTEN ->
+                row.head().entry() instanceof PathEntry.File file
+                                && row.base().revision().has(file)
+                                && !disk.has(file)
+                        ? index.prefixOf(file.content())
+                        : null;
             case ARRIVALS -> isArrival(row) ? index.prefixOf(disk.identity()) : null;
             case VACATED -> row.isVacated() ? index.prefixOf(row.base().identity()) : null;
             case WAITING ->
@@ -299,6 +307,13 @@ public final class PathTable implements TreeState {
     public Stream<PathRow> holding(ContentId content) {
         return rowsAfter(Index.HOLDING.prefixOf(content))
                 .filter(row -> row.disk().entry() instanceof PathEntry.File file
+                        && file.content().equals(content));
+    }
+
+    /** Whether the head has a content at a path where the disk has had it too. */
+    public boolean isPublished(ContentId content) {
+        return Stream.concat(holding(content), rowsAfter(Index.OVERWRITTEN.prefixOf(content)))
+                .anyMatch(row -> row.head().entry() instanceof PathEntry.File file
                         && file.content().equals(content));
     }
 

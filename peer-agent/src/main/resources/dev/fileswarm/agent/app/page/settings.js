@@ -1,12 +1,16 @@
 // The Settings view: the download folder, the bandwidth limits, and facts about this agent.
 
+import { count, size } from '/kit/format.js';
+import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Card, Facts, ViewHeader } from '/kit/shell.js';
+import { Notice } from '/kit/status.js';
 import { attempt } from '/kit/toast.js';
-import { post } from '/page/agent/api.js';
+import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { DownloadFolder } from '/page/download-folder.js';
 
+const SPACE_INTERVAL_MILLIS = 10_000;
 const MEGABYTE = 1e6;
 const MIN_BYTES_PER_SECOND = 16 * 1024;
 
@@ -23,9 +27,28 @@ export function SettingsView() {
     <div class="stack settings">
       <${Card} title="Download folder"><${DownloadFolder} /><//>
       <${Card} title="Bandwidth limits"><${LimitsForm} /><//>
+      <${Space} />
       <${Card} title="This agent"><${Facts} items=${facts} /><//>
     </div>
   `;
+}
+
+/** What the home takes on its disk, and the files that an overwrite would destroy. */
+function Space() {
+  /** @type {{bytes: number, kinds: Record<string, number>, unprotected: {path: string, files: number, bytes: number}[]} | undefined} */
+  const space = usePoll((signal) => get('space', signal), SPACE_INTERVAL_MILLIS, []).data;
+  if (!space) return null;
+  const kinds = Object.entries(space.kinds).map(([kind, bytes]) => [kind[0].toUpperCase() + kind.slice(1), size(bytes)]);
+  return html`<${Card} title="Space">
+    <div class="stack">
+      ${space.unprotected.map(
+        ({ path, files, bytes }) => html`<${Notice} key=${path} tone="warning" title="Only here and unprotected">
+          ${size(bytes)} in ${count(files, 'file')} of <bdi class="wrap">${path}</bdi>. History could not bring them back after an overwrite.
+        <//>`,
+      )}
+      <${Facts} items=${[['Home in all', size(space.bytes)], ...kinds]} />
+    </div>
+  <//>`;
 }
 
 function LimitsForm() {

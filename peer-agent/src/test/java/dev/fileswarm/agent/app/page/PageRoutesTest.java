@@ -238,6 +238,11 @@ class PageRoutesTest {
     }
 
     @Test
+    void the_space_of_the_home_is_told() throws Exception {
+        assertThat(page.get("space").at("/kinds/other").asLong()).isPositive();
+    }
+
+    @Test
     void files_are_searched_at_the_tracker() throws Exception {
         agents.tracker.addPeer("bob", null, true);
         agents.tracker.addOffer("abc.txt", "bob", ContentId.parse(CONTENT));

@@ -13,13 +13,15 @@ import dev.fileswarm.agent.history.Recoveries;
 import dev.fileswarm.agent.history.store.HistorySize;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.swarm.library.FileHashes;
 import dev.fileswarm.agent.sync.disk.DiskFolder;
 import dev.fileswarm.agent.sync.disk.PathReview;
 import dev.fileswarm.agent.sync.store.StoredTable;
-import dev.fileswarm.agent.sync.store.SyncCache;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,14 +32,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The home of a {@link RealMachine}: its table, its cache and its history. */
+/** The home of a {@link RealMachine}: its table and its history. */
 final class RealHome {
     static final ArtifactId ARTIFACT = ArtifactId.parse("anna/docs");
 
     private static final String TABLE = "table.mv";
 
     StoredTable file;
-    SyncCache cache;
+
     HistoryRecorder recorder;
 
     private final Path path;
@@ -54,7 +56,7 @@ final class RealHome {
     void open() {
         RealDisk.unchecked(() -> {
             file = StoredTable.open(Files.createDirectories(path).resolve(TABLE));
-            cache = new SyncCache(path.resolve("cache"), DiskRoom.withoutReserve());
+
             recorder = new HistoryRecorder(
                     new HistoryStore(path, HistorySize.DEFAULT, DiskRoom.withoutReserve(), time, List::of),
                     new SharedTrees(path, null, null, null, null),
@@ -64,6 +66,14 @@ final class RealHome {
                     machine);
             recorder.store().tidy();
         });
+    }
+
+    OriginalStore originals() {
+        return recorder.store().originals();
+    }
+
+    OriginalStore.Key keyOf(ContentId content) {
+        return new OriginalStore.Key(originals().folderOf(ARTIFACT, Scope.PUBLIC), content);
     }
 
     PathReview reviewOf(Path root) {

@@ -46,7 +46,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * A machine whose table, folder, cache and history are the product's own, on real disks. A real {@link SyncMachine} chooses its actions, in injected time. The tracker and the transfers between members stay
+ * A machine whose table, folder, originals and history are the product's own, on real disks. A real {@link SyncMachine} chooses its actions, in injected time. The tracker and the transfers between members stay
  * simulated. Files are hashed only while the story waits for that, so a seed always has the same outcome.
  */
 final class RealMachine extends SimulatedMachine implements AutoCloseable {
@@ -126,7 +126,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
                         NO_REST,
                         new RecentChanges(NO_REST),
                         review,
-                        home.cache,
+                        (content, _, bytes, _) -> home.originals().tryCopy(home.keyOf(content), bytes),
                         home.hashes(),
                         () -> isWriter),
                 (row, result) -> hashed.add(Map.entry(row, result)));
@@ -493,7 +493,7 @@ final class RealMachine extends SimulatedMachine implements AutoCloseable {
 
     @Override
     boolean serves(ContentId content) {
-        return home.cache.find(content).isPresent() || super.serves(content);
+        return home.originals().find(home.keyOf(content)).isPresent() || super.serves(content);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
+import dev.fileswarm.agent.app.daemon.HomeMeter;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
@@ -24,14 +25,18 @@ import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.HomeUsage;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.file.Files;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 @CommandLine.Command(
@@ -109,13 +114,27 @@ public final class StatusCommand extends Command {
 
     private void printHistory(AgentService agent, Map<String, Object> fields) throws IOException {
         HistoryUsage usage;
+        HomeUsage space;
         try {
             usage = agent.history().usage();
+            space = agent.history().homeUsage();
         } catch (AgentException | AgentEndedException | ConnectException e) {
             return; // it has just ended
         }
         fields.put("history", RecordFields.of(usage));
         printHistory(usage);
+        printSpace(space, fields);
+    }
+
+    private void printSpace(HomeUsage space, Map<String, Object> fields) {
+        fields.put("space", RecordFields.of(space));
+        output().line("home: " + Sizes.of(space.bytes())
+                + space.kinds().entrySet().stream()
+                        .map(kind -> kind.getKey() + " " + Sizes.of(kind.getValue()))
+                        .collect(Collectors.joining(", ", " (", ")")));
+        for (HomeUsage.Unprotected folder : space.unprotected())
+            output().line("only here and unprotected: " + Sizes.of(folder.bytes()) + " in "
+                    + Count.of(folder.files(), "file") + " of " + Printable.escaped(folder.path()));
     }
 
     private void printHistory(HistoryUsage usage) {
@@ -157,6 +176,8 @@ public final class StatusCommand extends Command {
             fields.put("history", RecordFields.of(usage));
             printHistory(usage);
         });
+        if (Files.isDirectory(home().file(HomeFile.STORE)))
+            printSpace(new HomeMeter(home().folder()).measure(List.of()), fields);
         output().result(fields);
         return ExitStatus.OK;
     }

@@ -36,12 +36,17 @@ final class RevisionRows {
             output.note("\"?\": this machine lacks the versions just before that one, which may have made the change");
         if (revisions.stream()
                 .limit(limit)
-                .anyMatch(revision -> !revision.restorable() && revision.change() != PathRevision.Change.REMOVED))
+                .anyMatch(revision -> !revision.restorable()
+                        && !revision.inFolderOnly()
+                        && revision.change() != PathRevision.Change.REMOVED))
             output.note(
                     "\"no\": a machine that has received the next version may have kept it; run this command there");
+        if (revisions.stream().limit(limit).anyMatch(PathRevision::inFolderOnly))
+            output.note(
+                    "\"only in the folder\": this machine has no other copy, so it loses that state if you overwrite the files");
         revisions.stream()
                 .skip(revisions.size() > 1 && revisions.getFirst().version() != null ? 1 : 0)
-                .filter(PathRevision::restorable)
+                .filter(revision -> revision.restorable() || revision.inFolderOnly())
                 .findFirst()
                 .ifPresent(revision ->
                         output.note(Advice.of("to get one back, run this where it belongs, with --force if it exists: ")
@@ -75,6 +80,7 @@ final class RevisionRows {
 
     private static String restorability(PathRevision revision) {
         if (revision.restorable()) return "yes";
+        if (revision.inFolderOnly()) return "only in the folder";
         return revision.outOfRoom() ? "no: out of room" : "no";
     }
 

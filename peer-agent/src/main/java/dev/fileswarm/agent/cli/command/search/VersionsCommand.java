@@ -67,11 +67,20 @@ public final class VersionsCommand extends Command {
     boolean history;
 
     private record Listing(List<ArtifactVersion> versions, List<ArtifactTag> tags, List<HeldVersion> held) {
-        boolean isRestorable(ArtifactVersion version) {
+        HeldVersion heldOf(ArtifactVersion version) {
             return held.stream()
-                    .anyMatch(one -> one.restorable()
-                            && one.version().number() == version.number()
-                            && one.version().tree().equals(version.tree()));
+                    .filter(one -> one.version().number() == version.number()
+                            && one.version().tree().equals(version.tree()))
+                    .findFirst()
+                    .orElse(new HeldVersion(version, /* restorable= */ false, /* inFolderOnly= */ false));
+        }
+
+        String gapOf(ArtifactVersion version) {
+            if (heldOf(version).inFolderOnly())
+                return "not served, but this machine can restore while its folder keeps their files: ";
+            return heldOf(version).restorable()
+                    ? "not served, but this machine can restore: "
+                    : "not available from any online machine: ";
         }
 
         List<String> tagsOf(ArtifactVersion version) {
@@ -106,7 +115,10 @@ public final class VersionsCommand extends Command {
         versions.stream().limit(limit).forEach(version -> {
             List<String> tags = listing.tagsOf(version);
             Map<String, Object> details = new LinkedHashMap<>(Map.of("tags", tags, "pushedBy", version.pushedBy()));
-            if (hasNoCopy(version)) details.put("restorable", listing.isRestorable(version));
+            if (hasNoCopy(version)) {
+                details.put("restorable", listing.heldOf(version).restorable());
+                details.put("inFolderOnly", listing.heldOf(version).inFolderOnly());
+            }
             if (!archives.isEmpty())
                 details.put(
                         "archivedOn",
@@ -158,13 +170,11 @@ public final class VersionsCommand extends Command {
                 .limit(limit)
                 .filter(VersionsCommand::hasNoCopy)
                 .collect(Collectors.groupingBy(
-                        listing::isRestorable,
+                        listing::gapOf,
                         TreeMap::new,
                         Collectors.mapping(version -> "v" + version.number(), Collectors.toList())))
-                .forEach((isRestorable, numbers) -> output().note((isRestorable
-                                ? "not served, but this machine can restore: "
-                                : "not available from any online machine: ")
-                        + Count.listed(numbers.stream(), numbers.size(), MAX_NOTED)));
+                .forEach((gap, numbers) ->
+                        output().note(gap + Count.listed(numbers.stream(), numbers.size(), MAX_NOTED)));
     }
 
     private List<Archive> archivesOf(ArtifactVersion version) throws IOException {

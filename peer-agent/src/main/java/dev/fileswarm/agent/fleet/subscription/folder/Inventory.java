@@ -222,6 +222,11 @@ public final class Inventory {
         return trees.seeder().isWithdrawn(version.tree(), folder.rootOf(version));
     }
 
+    /** Never asks the tracker. */
+    Optional<ArtifactVersion> signedOf(SubscribedFolder folder, Version version) {
+        return proofOf(folder, version).map(VersionProof::described);
+    }
+
     private Optional<VersionProof> proofOf(SubscribedFolder folder, Version version) {
         return recentProof(folder, version)
                 .or(() -> VersionMetadata.of(folder.path(), version.number())

@@ -94,6 +94,8 @@ public final class Retention {
         try (FolderLock lock = FolderLock.tryExclusive(path)) {
             Optional<String> lockedUse = inUse.observe(path, lock);
             if (use.isEmpty()) use = lockedUse;
+            if (use.isEmpty() && version.condition() == Condition.COMPLETE && !isLinked(version))
+                store.giveToHistory(version);
             reason = use.isPresent() ? use : remove(version);
         } catch (IOException e) {
             reason = Optional.of("it cannot be removed: " + Reasons.of(e).text());
@@ -102,10 +104,13 @@ public final class Retention {
         return Optional.of(new Leftover(path.toString(), sizeOf(path), use.isPresent(), reason.get()));
     }
 
+    private boolean isLinked(Version version) throws IOException {
+        return SubscribedFolder.linkedVersion(folder.path()).equals(Optional.of(version.number()));
+    }
+
     /** Returns why the version's folder stays. */
     private Optional<String> remove(Version version) throws IOException, InterruptedException {
-        if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.of(version.number())))
-            return Optional.of("current points to it");
+        if (isLinked(version)) return Optional.of("current points to it");
         point.withdraw(version.number());
         store.discardPartialData(version);
         store.deleteFiles(version);

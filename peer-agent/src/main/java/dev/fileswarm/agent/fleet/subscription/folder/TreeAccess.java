@@ -6,6 +6,7 @@ import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.tree.TreeIndexes;
 import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.TreeSeeder;
+import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.tracker.presence.Announcer;
 
 /** The parts of the agent through which subscriptions download, find and stop serving trees. */
@@ -16,4 +17,5 @@ public record TreeAccess(
         TreeSeeder seeder,
         Announcer announcer,
         Buckets buckets,
-        WorkBudget work) {}
+        WorkBudget work,
+        HistoryRecorder history) {}

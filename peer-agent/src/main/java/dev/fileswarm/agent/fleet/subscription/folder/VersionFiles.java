@@ -27,6 +27,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -176,6 +178,27 @@ final class VersionFiles implements AutoCloseable {
                         selected.without(shared).entriesOf(index).spliterator(), false)
                 .filter(entry -> !(entry instanceof TreeEntry.Link))
                 .iterator();
+    }
+
+    /** Only for a version that has a record. */
+    Path indexFile() {
+        return Objects.requireNonNull(record).indexFile();
+    }
+
+    /** The paths of the unchanged files that another version replaces or removes. */
+    Map<EntryPair, Path> supersededBy(VersionFiles next) throws IOException, InterruptedException {
+        Map<String, EntryPair> changes = new LinkedHashMap<>();
+        for (EntryPair change : next.index.changesSince(index)) {
+            if (change.former() instanceof TreeEntry.File file && selected.selects(file))
+                changes.put(file.path(), change);
+        }
+        Map<EntryPair, Path> paths = new LinkedHashMap<>();
+        FolderComparer comparer = comparer();
+        for (EntryPair change : changes.values()) {
+            TreeEntry file = Objects.requireNonNull(change.former());
+            if (isIntact(file, comparer.peek(new EntryPair(file, file)))) paths.put(change, locate(file));
+        }
+        return paths;
     }
 
     /** Deletes the unchanged entries and Python's caches. Files that were added or edited stay, with the folders above them. */

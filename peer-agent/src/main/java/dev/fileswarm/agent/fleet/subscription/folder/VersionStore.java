@@ -10,11 +10,13 @@ import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.staging.HardLinkPolicy;
 import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions.Downloader;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -36,9 +38,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,6 +130,35 @@ public final class VersionStore {
             Permissions.replaceKeeping(copy, file);
         } finally {
             Files.deleteIfExists(copy);
+        }
+    }
+
+    /**
+     * Moves the files that the next version lacks to history, if a watch has pushed either. Call it before the version is deleted. A failure
+     * costs only those files.
+     */
+    void giveToHistory(Version pruned) throws InterruptedException {
+        Version next = folder.state().versions().stream()
+                .filter(other -> other.condition() == Condition.COMPLETE && other.number() != pruned.number())
+                .min(Comparator.comparing((Version other) -> other.number() < pruned.number())
+                        .thenComparingLong(other -> Math.abs(other.number() - pruned.number())))
+                .orElse(null);
+        ArtifactVersion signed = inventory.signedOf(folder, pruned).orElse(null);
+        if (next == null || signed == null || subscription.archive()) return;
+        if (Stream.concat(Stream.of(signed), inventory.signedOf(folder, next).stream())
+                .noneMatch(version -> version.attributes().containsKey(TreeRequest.WATCH_ATTRIBUTE))) return;
+
+        try (VersionFiles files = filesOf(pruned);
+                VersionFiles following = filesOf(next);
+                Modes.Unlocked unlocked = new Modes.Unlocked()) {
+            if (files == null || following == null) return;
+            Map<EntryPair, Path> leaving = files.supersededBy(following);
+            for (Path file : leaving.values()) unlocked.parentOf(file);
+            trees.history().keepPruned(signed, pruned.part() == null, files.indexFile(), folder.path(), leaving);
+            // History has changed their modes, so they would pass for edited files.
+            for (Path file : leaving.values()) Disk.current().delete(file);
+        } catch (IOException e) {
+            log.warn("history does not get the files of {}: {}", signed.reference(), e.toString());
         }
     }
 

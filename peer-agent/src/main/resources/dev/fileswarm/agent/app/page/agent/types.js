@@ -90,10 +90,10 @@
  * @typedef {{count: number, paths: string[]}} PathList
  * @typedef {{former: ?string} & Record<'replaced' | 'removed' | 'notKept' | 'setAside', PathList>} Superseded
  * @typedef {{files: PathList, unpublished: PathList, command: string}} Extras
- * @typedef {{versions: {version: Version, restorable: boolean}[], copies: WorkingCopy[]}} Held
+ * @typedef {{versions: {version: Version, restorable: boolean, inFolderOnly: boolean}[], copies: WorkingCopy[]}} Held
  * @typedef {{artifact: string, path: string}} ArtifactFile
  * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'MOVED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
- *   time: string, content: ?string, size: number, restorable: boolean, outOfRoom: boolean}} Revision a `PathRevision`
+ *   time: string, content: ?string, size: number, restorable: boolean, inFolderOnly: boolean, outOfRoom: boolean}} Revision a `PathRevision`
  * @typedef {{kind: 'TEXT' | 'IMAGE' | 'PDF' | 'BINARY' | 'TOO_LARGE', size: number, mediaType: string, data: string}} FilePreview
  */
 

@@ -10,10 +10,11 @@ import { Table } from '/kit/table.js';
 import { pushedBy } from '/kit/version.js';
 import { Copies } from '/page/browse/copies.js';
 import { LocalState } from '/page/browse/local-state.js';
+import { isHeld } from '/page/history/revisions.js';
 
 /**
  * @import { Held, Tag, Version } from '/page/agent/types.js'
- * @typedef {Version & {isListed: boolean, restorable?: boolean}} KnownVersion `restorable` is absent unless history has it
+ * @typedef {Version & {isListed: boolean, restorable?: boolean, inFolderOnly?: boolean}} KnownVersion `restorable` is absent unless history has it
  */
 
 /**
@@ -25,10 +26,10 @@ import { LocalState } from '/page/browse/local-state.js';
  */
 export function joinVersions(listed, held) {
   /** @type {Map<number, KnownVersion>} */
-  const known = new Map(held.map(({ version, restorable }) => [version.number, { ...version, completeCopies: null, isListed: false, restorable }]));
+  const known = new Map(held.map(({ version, ...flags }) => [version.number, { ...version, completeCopies: null, isListed: false, ...flags }]));
   for (const version of listed) {
     const own = known.get(version.number);
-    known.set(version.number, { ...version, isListed: true, restorable: own?.tree === version.tree ? own.restorable : undefined });
+    known.set(version.number, { ...version, isListed: true, ...(own?.tree === version.tree && { restorable: own.restorable, inFolderOnly: own.inFolderOnly }) });
   }
   return [...known.values()].sort((one, other) => other.number - one.number);
 }
@@ -39,10 +40,10 @@ export function joinVersions(listed, held) {
  * @param {{version: KnownVersion}} props
  */
 export function Availability({ version }) {
-  const restore = `This machine can restore ${version.restorable ? 'its' : 'some of its'} files: open one, and choose Restore.`;
+  const restore = `This machine can restore ${isHeld(version) ? 'its' : 'some of its'} files: open one, and choose Restore.`;
   if (!version.isListed) return html`<${Notice} icon="clock" title="From this machine's history">${restore}<//>`;
   if (version.completeCopies !== 0) return null;
-  return html`<${Notice} tone=${version.restorable ? 'info' : 'warning'} title=${`No machine online serves all of v${version.number}`}>
+  return html`<${Notice} tone=${isHeld(version) ? 'info' : 'warning'} title=${`No machine online serves all of v${version.number}`}>
     ${version.restorable === undefined ? `A download may have to wait. Ask ${pushedBy(version)}, who pushed it, or choose another version.` : restore}
   <//>`;
 }
@@ -98,7 +99,7 @@ export function tagsOf(version, tags) {
  * @param {KnownVersion} version
  * @param {boolean} isNarrow
  */
-function historyOf({ restorable }, isNarrow) {
+function historyOf({ restorable, inFolderOnly }, isNarrow) {
   if (restorable === undefined) return isNarrow ? '' : html`<span class="muted">Not kept</span>`;
-  return restorable ? html`<${Badge} tone="success">Restorable<//>` : html`<${Badge} tone="warning">Partly kept<//>`;
+  return restorable ? html`<${Badge} tone="success">Restorable<//>` : html`<${Badge} tone="warning">${inFolderOnly ? 'Only in the folder' : 'Partly kept'}<//>`;
 }

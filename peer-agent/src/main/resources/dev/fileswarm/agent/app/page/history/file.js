@@ -15,7 +15,7 @@ import { downloadPath } from '/page/browse/start.js';
 import { useHeld } from '/page/history/held.js';
 import { Preview, TextChanges } from '/page/history/preview.js';
 import { RestoreDialog } from '/page/history/restore.js';
-import { Revisions, idOf, keyOf, titleOf } from '/page/history/revisions.js';
+import { Revisions, idOf, isHeld, keyOf, titleOf } from '/page/history/revisions.js';
 import { LinkButton } from '/page/links/create.js';
 import { Pending } from '/page/widgets.js';
 
@@ -51,7 +51,7 @@ export function FileView({ owner, name, path }) {
   const revision = revisions.find((candidate) => keyOf(candidate) === params.get('revision')) ?? revisionIn(Number(origin.version), revisions, held.data);
   const number = params.has('revision') && revision ? revision.version?.number : (origin.version ?? revision?.version?.number);
   const isFile = Boolean(revision ? revision.content : number);
-  const kept = isFile && revision?.restorable ? revision : null;
+  const kept = isFile && revision && isHeld(revision) ? revision : null;
   const version = { name, reference: `${file.artifact}:v${number}` };
   const copies = (held.data?.copies ?? []).filter(({ parts: [root] }) => root.path === '' || `${path}/`.startsWith(`${root.path}/`));
 
@@ -119,7 +119,7 @@ function PublishedState({ reference, path }) {
  * @param {Held} [held]
  */
 function revisionIn(number, revisions, held) {
-  if (!number) return revisions.find(({ restorable }) => restorable);
+  if (!number) return revisions.find(isHeld);
   if (!held?.versions.some(({ version }) => version.number === number)) return undefined;
   return revisions.find(({ version }) => version && version.number <= number);
 }
@@ -131,5 +131,5 @@ function revisionIn(number, revisions, held) {
  * @param {Revision[]} revisions newest first
  */
 function baseOf(revision, revisions) {
-  return revisions.slice(revisions.indexOf(revision) + 1).find(({ change, content, restorable }) => content && restorable && change !== 'DISCARDED');
+  return revisions.slice(revisions.indexOf(revision) + 1).find((older) => older.content && isHeld(older) && older.change !== 'DISCARDED');
 }

@@ -23,12 +23,27 @@ export function Revisions({ revisions, current }) {
           ${revision.version?.message && html`<bdi class="truncate">${revision.version.message}</bdi>`}
           <span class="muted">
             <time title=${moment(revision.time)}>${ago(revision.time)}</time>${revision.content && `, ${size(revision.size)} `}
-            ${revision.content && !revision.restorable && html`<${Badge} tone="warning">${revision.outOfRoom ? 'Gone for want of room' : 'Not kept here'}<//>`}
+            ${revision.content && !revision.restorable && html`<${Badge} tone="warning">${whyNotRestorable(revision)}<//>`}
           </span>
         </button>
       </li>`,
     )}
   </ol>`;
+}
+
+/** @param {Revision} revision */
+function whyNotRestorable({ inFolderOnly, outOfRoom }) {
+  if (inFolderOnly) return 'Only in the folder';
+  return outOfRoom ? 'Gone for want of room' : 'Not kept here';
+}
+
+/**
+ * Whether this machine can read the state now.
+ *
+ * @param {{restorable?: boolean, inFolderOnly?: boolean}} state
+ */
+export function isHeld({ restorable, inFolderOnly }) {
+  return Boolean(restorable || inFolderOnly);
 }
 
 /** @param {Revision} revision */

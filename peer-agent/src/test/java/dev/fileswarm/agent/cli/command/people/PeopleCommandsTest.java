@@ -166,9 +166,10 @@ class PeopleCommandsTest {
         assertThat(anna.run("status").out())
                 .containsPattern("listening on TCP port \\d+ and UDP port \\d+, \\d+ connections?\n")
                 .contains("0 files shared, 0 downloads running, ")
-                .endsWith("agent version (development)\n");
+                .containsPattern("agent version \\(development\\)\nhome: [^\n]+ \\([^\n]*other [^\n]+\\)\n$");
         assertThat(anna.run("status", "--json").out()).containsPattern("\"tcpPort\":\\d+,\"udpPort\":\\d+,");
-        assertThat(anna.run("doctor").out()).containsPattern("ports +reachable at \\S+:\\d+");
+        assertThat(anna.run("status", "--json").out()).containsPattern("\"space\":\\{\"bytes\":\\d+,\"kinds\":\\{\"");
+assertThat(anna.run("doctor").out()).containsPattern("ports +reachable at \\S+:\\d+");
     }
 
     @ParameterizedTest
