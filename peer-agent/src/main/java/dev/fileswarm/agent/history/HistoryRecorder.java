@@ -314,7 +314,8 @@ public record HistoryRecorder(
             throws IOException, InterruptedException {
         if (!store.isOn() || !store.tryMakeRoom(folder, version.size())) return;
         VersionStep.Holding holding = isWhole ? VersionStep.Holding.WHOLE : VersionStep.Holding.PART;
-if (!store.records(version.artifact()).has(version.number(), version.tree(), holding)) store.record(version, holding, index);
+        if (!store.records(version.artifact()).has(version.number(), version.tree(), holding))
+            store.record(version, holding, index);
         Intake intake = new Intake(
                 store,
                 new Intake.Origin(

@@ -51,7 +51,7 @@ public final class Protector implements AutoCloseable {
     private static final long SLICE_NANOS = TICK.toNanos() / 20;
 
     /** The pause after a round for each file that it has listed. Listing takes about a twentieth of that. */
-private static final long PAUSE_NANOS_PER_FILE = 100_000;
+    private static final long PAUSE_NANOS_PER_FILE = 100_000;
 
     /** While some files have no room, the other machines' reports may change their order. */
     private static final long ROUTINE_NANOS = Duration.ofMinutes(5).toNanos();
@@ -206,8 +206,8 @@ private static final long PAUSE_NANOS_PER_FILE = 100_000;
                 holder.list(file -> {
                     long sizeBytes = file.key().content().sizeBytes();
                     nextRoundNanos += PAUSE_NANOS_PER_FILE;
-if (sizeBytes == 0) return;
-if (file.need() == Need.ONLY_HERE && !originals.has(file.key())) sizes.accept(sizeBytes);
+                    if (sizeBytes == 0) return;
+                    if (file.need() == Need.ONLY_HERE && !originals.has(file.key())) sizes.accept(sizeBytes);
                     PriorityQueue<Wanted> peers = sizeBytes > OriginalStore.MAX_SMALL_BYTES ? large : small;
                     peers.add(file);
                     if (peers.size() > MAX_FILES) peers.remove();
@@ -220,7 +220,6 @@ if (file.need() == Need.ONLY_HERE && !originals.has(file.key())) sizes.accept(si
                 found.add(new HomeUsage.Unprotected(holder.folder().toString(), sizes.getCount(), sizes.getSum()));
         }
         unprotected = List.copyOf(found);
-        
 
         List<Wanted> wanted = Stream.concat(small.stream(), large.stream())
                 .sorted(BY_NEED.reversed())
@@ -297,10 +296,10 @@ if (file.need() == Need.ONLY_HERE && !originals.has(file.key())) sizes.accept(si
     }
 
     /** An agent may end with its last sync or watch, before another round. */
-@Override
-public void close() throws IOException {
-thread.interrupt();
-Threads.awaitEnd(thread);
-originals.retain(holders().stream().map(Holder::artifact));
+    @Override
+    public void close() throws IOException {
+        thread.interrupt();
+        Threads.awaitEnd(thread);
+        originals.retain(holders().stream().map(Holder::artifact));
     }
 }

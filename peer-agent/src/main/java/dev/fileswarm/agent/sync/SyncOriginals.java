@@ -1,14 +1,13 @@
 package dev.fileswarm.agent.sync;
 
-import dev.fileswarm.agent.sync.disk.FileReads;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.history.Protector;
 import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.sync.disk.FileReads;
 import dev.fileswarm.agent.sync.store.StoredTable;
-
 import dev.fileswarm.agent.sync.store.SyncRecord;
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.tracker.SyncClient;

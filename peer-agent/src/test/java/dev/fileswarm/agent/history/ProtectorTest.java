@@ -168,19 +168,19 @@ class ProtectorTest {
     }
 
     @Test
-void an_agent_that_ends_keeps_only_the_originals_that_have_a_holder() throws Exception {
-add("notes", 1, Need.SHARED);
-keptAfter(3);
-protector.close();
-assertThat(keptAfter(0)).hasSize(1);
+    void an_agent_that_ends_keeps_only_the_originals_that_have_a_holder() throws Exception {
+        add("notes", 1, Need.SHARED);
+        keptAfter(3);
+        protector.close();
+        assertThat(keptAfter(0)).hasSize(1);
 
-protector.stopFollowing(holder);
-protector.close();
-assertThat(originals.folderOf(DOCS)).doesNotExist();
-}
+        protector.stopFollowing(holder);
+        protector.close();
+        assertThat(originals.folderOf(DOCS)).doesNotExist();
+    }
 
-@Test
-void a_folder_at_rest_is_not_listed_again_unless_some_files_have_no_room() throws Exception {
+    @Test
+    void a_folder_at_rest_is_not_listed_again_unless_some_files_have_no_room() throws Exception {
         add("notes", 1, Need.ONLY_HERE);
         keptAfter(3);
         rounds = 0;

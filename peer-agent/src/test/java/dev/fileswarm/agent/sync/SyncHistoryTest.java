@@ -90,12 +90,14 @@ class SyncHistoryTest extends SyncFixture {
         awaitFile("carl", "new.txt", "new");
         awaitEqual(List.of("anna", "carl"));
         agents.stop("anna");
-        assertThat(historyOf("carl").versions(ARTIFACT).getFirst()).matches(held -> held.inFolderOnly() && !held.restorable());
+        assertThat(historyOf("carl").versions(ARTIFACT).getFirst())
+                .matches(held -> held.inFolderOnly() && !held.restorable());
 
         agents.agent("carl").syncs().setPaused(folderOf("carl").toRealPath().toString(), true);
         Files.delete(folderOf("carl").resolve("new.txt"));
 
-        assertThat(historyOf("carl").versions(ARTIFACT).getFirst()).matches(held -> !held.inFolderOnly() && !held.restorable());
+        assertThat(historyOf("carl").versions(ARTIFACT).getFirst())
+                .matches(held -> !held.inFolderOnly() && !held.restorable());
     }
 
     @Test

@@ -4,7 +4,6 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.hash.StreamHasher;
@@ -47,8 +46,7 @@ class SyncOriginalsTest extends SyncFixture {
 
     private List<Path> originalsOf(String machine, ContentId content) throws IOException {
         try (Stream<Path> files = Files.walk(HomeFile.STORE.in(agents.home(machine)))) {
-            return files.filter(file -> file.endsWith(content.toString()))
-                    .toList();
+            return files.filter(file -> file.endsWith(content.toString())).toList();
         }
     }
 
@@ -88,10 +86,15 @@ class SyncOriginalsTest extends SyncFixture {
         share(List.of("ben"), List.of());
         joinBen("sub");
         // Asking for the revisions would keep the agents busy with loans.
-OriginalStore store = AgentInternals.of(agents.agent("anna")).watches().syncs().parts().history().originals();
-await().until(() -> store.keys().stream().anyMatch(key -> key.content().equals(film) && store.has(key)));
-assertThat(newestFilm().restorable()).isTrue();
-ArtifactVersion before = newestFilm().version();
+        OriginalStore store = AgentInternals.of(agents.agent("anna"))
+                .watches()
+                .syncs()
+                .parts()
+                .history()
+                .originals();
+        await().until(() -> store.keys().stream().anyMatch(key -> key.content().equals(film) && store.has(key)));
+        assertThat(newestFilm().restorable()).isTrue();
+        ArtifactVersion before = newestFilm().version();
 
         Files.writeString(docs.resolve("film"), "oops");
         await().until(() -> newestFilm().size() == 4);

@@ -231,10 +231,10 @@ final class HeldFiles implements LocalBytes, Closeable {
 
     /** Whether history has the file, or will get it when it is superseded. */
     boolean isSafeFromEdits(TreeEntry.File file) {
-return isSafe(file, _ -> false);
-}
+        return isSafe(file, _ -> false);
+    }
 
-private boolean isSafe(TreeEntry.File file, Predicate<ServedCopy> isEditable) {
+    private boolean isSafe(TreeEntry.File file, Predicate<ServedCopy> isEditable) {
         // An original that moves to history meanwhile is there before it leaves the store.
         return file.sizeBytes() == 0
                 || findOriginal(file).findAny().isPresent()

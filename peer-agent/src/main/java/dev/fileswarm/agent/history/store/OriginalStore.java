@@ -265,15 +265,15 @@ public final class OriginalStore {
     }
 
     /** Deletes the originals of all other artifacts. */
-public void retain(Stream<ArtifactId> artifacts) throws IOException {
-Set<Path> needed = artifacts.map(this::folderOf).collect(Collectors.toSet());
-for (Path folder : childrenOf(root).toList()) {
-if (!needed.contains(folder)) erase(folder);
-}
-}
+    public void retain(Stream<ArtifactId> artifacts) throws IOException {
+        Set<Path> needed = artifacts.map(this::folderOf).collect(Collectors.toSet());
+        for (Path folder : childrenOf(root).toList()) {
+            if (!needed.contains(folder)) erase(folder);
+        }
+    }
 
-/** Takes the folder of an artifact. */
-synchronized void erase(Path folder) throws IOException {
+    /** Takes the folder of an artifact. */
+    synchronized void erase(Path folder) throws IOException {
         keys().stream().filter(key -> key.folder().startsWith(folder)).forEach(this::remove);
         Folders.deleteRecursively(folder);
     }

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sync.disk;
 
-import dev.fileswarm.agent.history.store.OriginalStore;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
@@ -18,12 +17,12 @@ import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.WorkFiles;
+import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.peer.wire.FilesRequest;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.swarm.library.FileHashes;
-
 import dev.fileswarm.agent.sync.table.Local;
 import dev.fileswarm.agent.sync.table.Obstacle;
 import dev.fileswarm.agent.sync.table.PathRow;
@@ -70,12 +69,12 @@ public final class FileReads implements AutoCloseable {
     }
 
     /** Gets each file that may be published, before its result is told. Many threads call it. */
-public interface Keeper {
-/** @param isNew whether the path is not synced yet */
-void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boolean isNew);
-}
+    public interface Keeper {
+        /** @param isNew whether the path is not synced yet */
+        void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boolean isNew);
+    }
 
-/**
+    /**
      * What the reads use.
      *
      * @param isWriter whether a file may be published, and so needs a review and an original
@@ -156,8 +155,6 @@ void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boole
         @GuardedBy("this")
         private final Map<String, PathRow> running = new HashMap<>();
 
-        
-
         Lane(int maxBatch) {
             this.maxBatch = maxBatch;
         }
@@ -195,8 +192,6 @@ void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boole
                 }
             }
         }
-
-        
     }
 
     private List<Job> read(List<Job> jobs, Lane lane) throws InterruptedException {
@@ -232,7 +227,12 @@ void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boole
         Map<ContentId, List<Runnable>> copies = new LinkedHashMap<>();
         for (Job job : jobs) {
             if (!(job.result.entry() instanceof PathEntry.File file) || job.row.isGuarded()) continue;
-            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(() -> parts.originals.keep(file.content(), new OriginalStore.Source(job.file, job.result.identity()), job.source(), /* isNew= */ !job.row.isTracked()));
+            copies.computeIfAbsent(file.content(), _ -> new ArrayList<>())
+                    .add(() -> parts.originals.keep(
+                            file.content(),
+                            new OriginalStore.Source(job.file, job.result.identity()),
+                            job.source(),
+                            /* isNew= */ !job.row.isTracked()));
         }
         forEach(copies.values(), equal -> equal.forEach(Runnable::run));
     }

@@ -169,7 +169,7 @@ class PeopleCommandsTest {
                 .containsPattern("agent version \\(development\\)\nhome: [^\n]+ \\([^\n]*other [^\n]+\\)\n$");
         assertThat(anna.run("status", "--json").out()).containsPattern("\"tcpPort\":\\d+,\"udpPort\":\\d+,");
         assertThat(anna.run("status", "--json").out()).containsPattern("\"space\":\\{\"bytes\":\\d+,\"kinds\":\\{\"");
-assertThat(anna.run("doctor").out()).containsPattern("ports +reachable at \\S+:\\d+");
+        assertThat(anna.run("doctor").out()).containsPattern("ports +reachable at \\S+:\\d+");
     }
 
     @ParameterizedTest
