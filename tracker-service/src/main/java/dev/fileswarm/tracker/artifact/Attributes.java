@@ -10,7 +10,8 @@ final class Attributes {
     static final String RULE = "at most 8 entries, each with a key of 1 to 32 characters from a-z, 0-9 and '-' that"
             + " starts with a letter, and a value of at most 256 characters without control characters";
 
-    private static final int MAX_ENTRIES = 8;
+    static final int MAX_ENTRIES = 8;
+
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     private static final Pattern VALUE = Pattern.compile("[^\\p{Cc}\\p{Cs}]{0,256}");
 

@@ -6,6 +6,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,9 @@ record MoveTagRequest(
         @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
         Long counter,
 
-        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".") @Nullable
+        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".")
+        @Nullable
+        @Size(max = Attributes.MAX_ENTRIES)
         Map<String, String> attributes,
 
         @NotNull @Pattern(regexp = PublishRequest.SIGNATURE, message = PublishRequest.SIGNATURE_RULE)

@@ -15,6 +15,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
@@ -46,7 +47,9 @@ record PublishRequest(
         @NotNull @Schema(description = "At most " + MAX_MESSAGE_LENGTH + " characters; may be empty.")
         String message,
 
-        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".") @Nullable
+        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".")
+        @Nullable
+        @Size(max = Attributes.MAX_ENTRIES)
         Map<String, String> attributes,
 
         @NotNull @Pattern(regexp = SIGNATURE, message = SIGNATURE_RULE)
@@ -70,7 +73,9 @@ record PublishRequest(
             @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
             Long counter,
 
-            @Schema(description = "Optional signed fields, bounded like those of a version.") @Nullable
+            @Schema(description = "Optional signed fields, bounded like those of a version.")
+            @Nullable
+            @Size(max = Attributes.MAX_ENTRIES)
             Map<String, String> attributes,
 
             @NotNull @Pattern(regexp = SIGNATURE, message = SIGNATURE_RULE)

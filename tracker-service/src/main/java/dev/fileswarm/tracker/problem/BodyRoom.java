@@ -11,9 +11,9 @@ final class BodyRoom {
     private final AtomicLong takenBytes = new AtomicLong();
 
     BodyRoom(long maxBytes) {
-        // Parsing takes several times a body's size. The largest body must still fit.
+        // Reading one long text takes up to six times its size. The largest body must still fit.
         long affordableBytes = Math.max(
-                BoundedBody.MAX_ANNOUNCEMENT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+                BoundedBody.MAX_ANNOUNCEMENT_BYTES, Runtime.getRuntime().maxMemory() / 16);
         this.maxBytes = Math.min(maxBytes, affordableBytes);
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.problem;
 
 import dev.fileswarm.protocol.InvalidValue;
 import java.net.SocketTimeoutException;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ final class UnreadableBody {
 
     private static ProblemException classify(JacksonException failure) {
         return switch (failure) {
-            case UnrecognizedPropertyException unknown -> unknownField(unknown);
+            case UnrecognizedPropertyException unknown -> unknownField(path(unknown), unknown.getKnownPropertyIds());
             case InputCoercionException outOfRange -> wrong(path(outOfRange), "must be an integer within range");
             case StreamReadException twice
             when StrictJson.isDuplicate(twice) -> wrong(StrictJson.duplicated(twice), "appears more than once");
@@ -50,12 +51,8 @@ final class UnreadableBody {
         };
     }
 
-    private static ProblemException unknownField(UnrecognizedPropertyException unknown) {
-        String field = path(unknown);
-        List<String> known = unknown.getKnownPropertyIds().stream()
-                .map(Object::toString)
-                .sorted()
-                .toList();
+    static ProblemException unknownField(String field, Collection<Object> fields) {
+        List<String> known = fields.stream().map(Object::toString).sorted().toList();
 
         return new ProblemException(
                 ErrorCode.UNKNOWN_FIELD,

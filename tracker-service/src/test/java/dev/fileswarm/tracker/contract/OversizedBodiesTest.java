@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.InParallel;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.contract.ContractCheck.Operation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Collections;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,18 +22,19 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Fills each list, map and text of each request in the contract up to the size of a body, for a tracker with a small heap. */
+/**
+ * Fills each list, map, object and text of each request in the contract up to the size of a body, and sends it twelve times at once to
+ * a tracker with a small heap. A lack of memory ends that tracker, which fails every later case.
+ */
 @Tag("slow")
 @Tag("tracker")
-@Timeout(120)
 class OversizedBodiesTest {
     private static final Duration QUICK = Duration.ofSeconds(5);
+    private static final int AT_ONCE = 12;
     private static final int MAX_ANSWER_CHARS = 32 << 10;
 
     private static RunningTracker tracker;
@@ -43,7 +45,7 @@ class OversizedBodiesTest {
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
         ProcessBuilder process = RunningTracker.process(data);
-        process.environment().put("JAVA_TOOL_OPTIONS", "-Xmx192m -XX:+ExitOnOutOfMemoryError");
+        process.environment().put("JAVA_TOOL_OPTIONS", "-Xmx256m -XX:+ExitOnOutOfMemoryError");
         tracker = RunningTracker.start(process);
         contract = ContractCheck.emitted();
         ann = TestPeer.registered(tracker.api(), "ann").api();
@@ -67,19 +69,6 @@ class OversizedBodiesTest {
                         UnaryOperator.identity()));
     }
 
-    @Test
-    void many_large_bodies_at_once_do_not_exhaust_the_heap() {
-        String body = "{\"announcements\":[{\"map\":\"" + "A".repeat(15_000_000) + "\"}]}";
-        try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<Integer>> answers = Stream.generate(() -> CompletableFuture.supplyAsync(
-                            () -> ann.post("/api/v1/announcements", body).status(), senders))
-                    .limit(8)
-                    .toList();
-            assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isIn(400, 429));
-        }
-        ann.get("/api/v1/peers/ann").is(200);
-    }
-
     /** @param around makes a body of a value for this place */
     private static Stream<DynamicTest> cases(
             Operation operation, JsonNode reference, String place, UnaryOperator<String> around) {
@@ -101,30 +90,52 @@ class OversizedBodiesTest {
                     cases(operation, schema.get("items"), place + "[0]", value -> around.apply("[" + value + "]")));
         }
         if (schema.has("properties"))
-            return schema.get("properties")
-                    .propertyStream()
-                    .flatMap(field -> cases(
+            return Stream.concat(
+                    Stream.of(dynamicTest(place + " with unknown fields", () -> {
+                        assertThat(refusal(operation, around.apply(manyKeys(room))))
+                                .contains("unknown-field");
+                        assertThat(refusal(operation, around.apply("{\"k\":" + list("\"a\"", room / 4) + "}")))
+                                .contains("unknown-field");
+                    })),
+                    schema.get("properties")
+                            .propertyStream()
+                            .flatMap(field -> cases(
+                                    operation,
+                                    field.getValue(),
+                                    place + "." + field.getKey(),
+                                    value -> around.apply("{\"" + field.getKey() + "\":" + value + "}"))));
+        if (schema.has("additionalProperties")) {
+            int most = schema.required("maxProperties").asInt();
+            return Stream.concat(
+                    Stream.of(dynamicTest(place + " with many or long keys", () -> {
+                        assertThat(refusal(operation, around.apply(manyKeys(room))))
+                                .contains("at most " + most + " entries");
+                        assertThat(refusal(operation, around.apply("{\"" + "k".repeat(10_000) + "\":\"\"}")))
+                                .contains("malformed-request");
+                    })),
+                    cases(
                             operation,
-                            field.getValue(),
-                            place + "." + field.getKey(),
-                            value -> around.apply("{\"" + field.getKey() + "\":" + value + "}")));
-        if (schema.has("additionalProperties"))
-            return Stream.of(dynamicTest(place + " with many keys", () -> {
-                StringBuilder map = new StringBuilder("{\"k\":\"\"");
-                while (map.length() < room)
-                    map.append(",\"k").append(map.length()).append("\":\"\"");
-                refusal(operation, around.apply(map + "}"));
-            }));
+                            schema.get("additionalProperties"),
+                            place + ".k",
+                            value -> around.apply("{\"k\":" + value + "}")));
+        }
         return Stream.of(dynamicTest(place + " long or deep", () -> {
-            refusal(operation, around.apply("\"" + "A".repeat(room) + "\""));
+            // With one character beyond Latin-1, Java takes two bytes for each.
+            refusal(operation, around.apply("\"" + "A".repeat(room) + "€\""));
             refusal(operation, around.apply("[".repeat(Math.min(room, 100_000))));
         }));
+    }
+
+    private static String manyKeys(int bytes) {
+        StringBuilder map = new StringBuilder("{\"k\":\"\"");
+        while (map.length() < bytes) map.append(",\"k").append(map.length()).append("\":\"\"");
+        return map + "}";
     }
 
     private static int roomFor(Operation operation) {
         return switch (operation.id()) {
             case "announce" -> 15_000_000;
-            case "putListing" -> 12_000_000;
+            case "putListing", "publishVersion" -> 12_000_000;
             default -> operation.path().matches("/api/v1/(challenges|sessions|peers)") ? 16_000 : 1_000_000;
         };
     }
@@ -133,7 +144,7 @@ class OversizedBodiesTest {
         return "[" + (element + ",").repeat(size - 1) + element + "]";
     }
 
-    private static String refusal(Operation operation, String body) {
+    private static String refusal(Operation operation, String body) throws Exception {
         String path = operation
                 .path()
                 .replace("{number}", "1")
@@ -146,7 +157,21 @@ class OversizedBodiesTest {
                 caller.send(operation.method(), path, body).is(400).response().body();
         assertThat(processorTime().minus(before)).isLessThan(QUICK);
         assertThat(answer.length()).isLessThan(MAX_ANSWER_CHARS);
+        if (body.length() > roomFor(operation) / 2) {
+            InParallel.run(Collections.nCopies(
+                    AT_ONCE, Executors.callable(() -> sendInCrowd(caller, operation.method(), path, body))));
+            ann.get("/api/v1/peers/ann").is(200);
+        }
         return answer;
+    }
+
+    private static void sendInCrowd(Api caller, String method, String path, String body) {
+        try {
+            assertThat(caller.send(method, path, body).status()).isIn(400, 429);
+        } catch (UncheckedIOException e) {
+            // The tracker hangs up on a refused client that is still sending seconds later, as on a busy machine.
+            assertThat(e).rootCause().hasMessageMatching("Broken pipe|Connection reset.*|EOF reached.*");
+        }
     }
 
     /** Unlike the time that passes, it does not depend on the other tests that run. */

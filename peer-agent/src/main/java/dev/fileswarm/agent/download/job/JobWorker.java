@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.download.job;
 
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.download.partial.FormerFiles;
 import dev.fileswarm.agent.download.partial.UnfinishedFiles;
@@ -87,6 +88,7 @@ final class JobWorker implements JobControl {
             outcome = new JobOutcome.Completed(result);
             return result.report();
         } catch (AgentException | IOException | RuntimeException | Error e) {
+            FatalErrors.exitIfFatal(e);
             outcome = JobOutcome.Failed.of(e);
             throw e;
         } catch (InterruptedException e) {
