@@ -20,6 +20,7 @@ image:
 #   tls.crt, tls.key   The tracker's certificate. It may be self-signed. Agents pin its key, so renew it with the same one.
 #   operator-token, node-invitation, service-invitation, application-invitation, publisher-key, mirror-key, archive-key
 #                      Each has its own 24 to 128 random letters and digits.
+#   gateway-token      For a gateway that has no persistence and is not open: 32 to 128 random letters and digits.
 #   installation-id    Optional. When it is added or changes, the nodes start afresh, as a tracker with a new store needs.
 existingSecret: ""
 
@@ -43,7 +44,8 @@ tracker:
     existingClaim: ""
   # Scheduled backups to a second volume, for a single tracker. The claim outlives "helm uninstall".
   backup:
-    enabled: false
+    # true or false. If it is unset, a single tracker makes backups, and their claim has the store's class by default.
+    enabled: null
     every: 1h
     keep: 48
     # With an empty store beside a backup, the tracker does not start until this is "latest", a backup's name, or "afresh".
@@ -124,11 +126,11 @@ publisher:
 # Serves artifacts and Hugging Face's clients at http://RELEASE-gateway.NAMESPACE.svc:7380.
 gateway:
   enabled: false
-  # More than one needs "open", and no persistence.
+  # More than one needs a gateway without persistence.
   replicas: 1
-  # Every pod that reaches the Service can read all public artifacts. If false, clients need the token that
-  # "fileswarm gateway --print-token" prints in the pod, and the gateway needs persistence to keep it.
-  open: true
+  # Clients need the token that "fileswarm gateway --print-token" prints in the pod. It is the Secret's gateway-token, unless
+  # the gateway has persistence. If true, every pod that reaches the Service can read all public artifacts.
+  open: false
   # Owners to serve to Hugging Face's clients, besides the publisher and the mirror.
   trust: []
   # Serve a tag's last good version until a rollout has released the new one.

@@ -93,9 +93,10 @@ class Installation:
                 self.tools.kubectl("delete", volume)
 
     def renew_tracker_volume(self) -> None:
-        """Does what a provisioner would after the claim's deletion."""
-        self.on_node(self.nodes[0], "find tracker -mindepth 1 -delete")
-        self.tools.kubectl("patch", "persistentvolume", self.name, '--patch={"spec": {"claimRef": null}}')
+        """Does what a provisioner would after the claims' deletion."""
+        self.on_node(self.nodes[0], "find tracker backups -mindepth 1 -delete")
+        for volume in self.name, f"{self.name}-backups":
+            self.tools.kubectl("patch", "persistentvolume", volume, '--patch={"spec": {"claimRef": null}}')
 
     def _start_server(self, name: str, image: str, port: int, script: str, variables: dict[str, str]) -> str:
         container = {
@@ -128,10 +129,14 @@ class Installation:
         address = self._start_server("mongodb", self.options.mongodb_image, 27017, script, variables)
         self.system.create(manifest("Secret", "mongodb", stringData={"uri": f"mongodb://{address}/fileswarm"}))
 
+    def embedded_tracker(self) -> Json:
+        backup = {"size": "2Gi", "storageClass": f"{self.name}-backups"}
+        return {"persistence": {"storageClass": self.name}, "backup": backup}
+
     def configure(self) -> None:
         self.values = {
             "image": {"registry": self.options.registry, "tag": self.options.tag},
-            "tracker": {"persistence": {"storageClass": self.name}},
+            "tracker": self.embedded_tracker(),
             "agent": {
                 "hostPath": f"{HOST_FOLDER}/{self.name}/agent",
                 "zones": sorted(self.zones),

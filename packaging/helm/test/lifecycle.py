@@ -107,8 +107,9 @@ def lost_volume(test: Installation) -> None:
     test.expect_serving(good, *pods)
     test.system.exec(PUBLISHER, "sh", "-c", "mkdir -p /data/audit && echo findings > /data/audit/report")
     test.fileswarm("push", "/data/audit", "team/private", "--snapshot", "--readers=@auditors")
-    test.upgrade(tracker={"backup": {"enabled": True, "size": "2Gi", "storageClass": f"{test.name}-backups"}})
-    await_log("Backed up to")
+    test.upgrade(tracker={"backup": {"enabled": True}})  # an earlier release's values may have turned them off
+    backup = "tracker", "--data=/data/tracker", "--backup=/backups"
+    test.system.exec("deployment/fileswarm-tracker", "/opt/fileswarm/bin/fileswarm", *backup)
     before = conditions(test), set(test.system.pods(AGENTS))
 
     test.system.kubectl("scale", "deployment/fileswarm-tracker", "--replicas=0")
@@ -183,7 +184,7 @@ def afresh(test: Installation) -> None:
         run("sh", "-ec", f'cd "$3"; {commands}', "sh", test.options.context, test.system.name, folder)
     # The database and the bucket belong to the former installation.
     changes = {
-        "tracker": {"persistence": {"storageClass": test.name}},
+        "tracker": test.embedded_tracker(),
         "archive": {},
         "existingSecret": "fileswarm-keys",
     }

@@ -165,7 +165,7 @@ def bucket(test: Installation) -> None:
 
 
 def gateway(test: Installation) -> None:
-    """A pod loads the model through the gateway with only HF_ENDPOINT set"""
+    """A pod loads the model through the gateway with only HF_ENDPOINT and HF_TOKEN set"""
     expect_from_gateway(test, test.version)
 
 
@@ -181,11 +181,15 @@ def released(test: Installation) -> None:
 
 def expect_from_gateway(test: Installation, version: int) -> None:
     spec = test.example("get")
+    token = test.system.exec("deployment/fileswarm-gateway", "fileswarm", "gateway", "--print-token")
     download = "import huggingface_hub as hub; print(hub.snapshot_download('team/model', cache_dir='/tmp/hub'))"
     script = f'ln -s "$(python3 -c "{download}")" /tmp/model; exec python3 /app/server.py /tmp/model'
     spec["containers"][0].update(
         command=["sh", "-ec", script],
-        env=[{"name": "HF_ENDPOINT", "value": f"http://fileswarm-gateway.{test.system.name}.svc:7380"}],
+        env=[
+            {"name": "HF_ENDPOINT", "value": f"http://fileswarm-gateway.{test.system.name}.svc:7380"},
+            {"name": "HF_TOKEN", "value": token},
+        ],
         volumeMounts=[{"name": "app", "mountPath": "/app"}, {"name": "models", "mountPath": "/tmp"}],
     )
     test.apps.create(manifest("Pod", "client", spec={**spec, "initContainers": []}))

@@ -108,7 +108,6 @@ class RenderingTest(unittest.TestCase):
         self.assertNotIn("fs-secrets", str(first.objects))
 
     def test_backups_have_a_lasting_volume_of_their_own(self) -> None:
-        self.assertNotIn("backup", str(self.chart.objects))
         chart = Rendered(tracker={"backup": {"enabled": True, "keep": 3, "recover": "latest"}})
         claim = chart.one("tracker-backups", "PersistentVolumeClaim")["metadata"]
         self.assertEqual(claim["annotations"], {"helm.sh/resource-policy": "keep"})
@@ -117,18 +116,34 @@ class RenderingTest(unittest.TestCase):
         expected = ["--backup-dir=/backups", "--backup-every=1h", "--backup-keep=3", "--recover=latest"]
         self.assertEqual(pod["containers"][0]["args"][-4:], expected)
 
+    def test_a_single_tracker_makes_backups_unless_told_not_to(self) -> None:
+        self.assertIn("--backup-dir=/backups", self.chart.pod("tracker")["containers"][0]["args"])
+        classed = Rendered(tracker={"persistence": {"storageClass": "local"}})
+        self.assertEqual(classed.one("tracker-backups", "PersistentVolumeClaim")["spec"]["storageClassName"], "local")
+        for tracker in {"backup": {"enabled": False}}, {"replicas": 2, "mongodb": {"existingSecret": "database"}}:
+            self.assertNotIn("backup", str(Rendered(tracker=tracker).objects))
+
+    def test_the_gateway_needs_a_token_that_outlasts_its_pod(self) -> None:
+        self.assertIs(self.chart.config("gateway")["gateway-open"], False)
+        self.assertIn("gateway-token", self.chart.one("secrets", "Secret")["data"])
+        pod = self.chart.pod("gateway")
+        self.assertIn({"key": "gateway-token", "path": "gateway-token"}, pod["volumes"][-1]["secret"]["items"])
+        self.assertIn("secrets/gateway-token", pod["containers"][0]["command"][-1])
+        for values in {"open": True}, {"persistence": {"enabled": True, "size": "1Gi"}}:
+            self.assertNotIn("gateway-token", str(Rendered(gateway={"enabled": True, **values}).pod("gateway")))
+
     def test_a_change_of_store_needs_a_choice(self) -> None:
         installed = Rendered()
         mongodb = {"existingSecret": "database"}
         with self.assertRaisesRegex(Failure, "former store"):
             installed.upgraded(tracker={"mongodb": mongodb})
         with self.assertRaisesRegex(Failure, "needs the backups' volume"):
-            installed.upgraded(tracker={"mongodb": mongodb, "backup": {"recover": "latest"}})
-        moved = installed.upgraded(tracker={"mongodb": mongodb, "backup": {"enabled": True, "recover": "latest"}})
+            installed.upgraded(tracker={"mongodb": mongodb, "backup": {"enabled": False, "recover": "latest"}})
+        moved = installed.upgraded(tracker={"mongodb": mongodb, "backup": {"recover": "latest"}})
         self.assertEqual(moved.one("tracker", "Deployment")["spec"]["strategy"], {"type": "Recreate"})
 
     def test_trackers_of_two_releases_never_share_a_database(self) -> None:
-        tracker = {"mongodb": {"existingSecret": "database"}}
+        tracker = {"replicas": 2, "mongodb": {"existingSecret": "database"}}
         installed = Rendered(tracker=tracker)  # it sees no running release, as under Argo CD
         self.assertEqual(installed.one("tracker", "Deployment")["spec"]["strategy"], {"type": "Recreate"})
         for image, strategy in ({}, "RollingUpdate"), ({"tag": "next"}, "Recreate"):
@@ -284,7 +299,6 @@ class RenderingTest(unittest.TestCase):
             "cannot share the embedded store": {"tracker": {"replicas": 2}},
             "would lose its store": {"tracker": {"persistence": {"enabled": False}}},
             "tracker.external.host": {"tracker": {"external": {"enabled": True}}},
-            "would lose its token": {"gateway": {"enabled": True, "open": False}},
             "gateway.trust": {"gateway": {"enabled": True}, "publisher": {"enabled": False}},
             "mirror.patterns": {"mirror": {"enabled": True}},
             "archive.bucket": {"archive": {"enabled": True}},

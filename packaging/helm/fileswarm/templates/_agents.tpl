@@ -36,6 +36,8 @@ data:
 {{/* Also takes an optional "site". */}}
 {{- define "fileswarm.agentPodSpec" -}}
 {{- $values := get .root.Values .name }}
+{{- /* A gateway with a volume keeps a token of its own there. */}}
+{{- $takesToken := and (eq .name "gateway") (not $values.open) (not ($values.persistence).enabled) }}
 {{- $isNode := eq .name "agent" -}}
 {{ include "fileswarm.podFields" . }}
 containers:
@@ -52,6 +54,9 @@ containers:
         {{- end }}
         mkdir -p -m 700 "$FILESWARM_HOME"
         ln -sf /etc/fileswarm/config/config.toml "$FILESWARM_HOME"
+        {{- if $takesToken }}
+        install -D -m 600 /etc/fileswarm/secrets/gateway-token "$FILESWARM_HOME/store/gateway/token"
+        {{- end }}
         exec fileswarm peer {{- with $values.name }} {{ . }}{{ end }}
     env:
       - {name: FILESWARM_HOME, value: /data/home}
@@ -108,6 +113,9 @@ volumes:
       defaultMode: 0440
       items:
         - {key: tls.crt, path: tls.crt}
+        {{- if $takesToken }}
+        - {key: gateway-token, path: gateway-token}
+        {{- end }}
         {{- if $values.name }}
         - {key: service-invitation, path: invitation}
         - {key: {{ .name }}-key, path: key}

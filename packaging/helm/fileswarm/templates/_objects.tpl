@@ -31,6 +31,18 @@ labels: {{- include "fileswarm.labels" . | nindent 2 }}
 https://{{ .Release.Name }}-tracker.{{ .Release.Namespace }}.svc:8420
 {{- end }}
 
+{{/* Takes the chart's context, and returns tracker.backup as JSON. "helm upgrade --reuse-values" from an earlier chart brings no defaults. */}}
+{{- define "fileswarm.backup" -}}
+{{- $tracker := .Values.tracker }}
+{{- $backup := $tracker.backup | default dict | mergeOverwrite (dict "every" "1h" "keep" 48 "size" "5Gi") }}
+{{- if not (kindIs "bool" ($tracker.backup).enabled) }}
+  {{- $_ := set $backup "enabled" (eq (int $tracker.replicas) 1) }}
+  {{- /* The cluster may have no default class. */}}
+  {{- $_ := set $backup "storageClass" ($backup.storageClass | default $tracker.persistence.storageClass) }}
+{{- end }}
+{{- toJson $backup }}
+{{- end }}
+
 {{/* For a second claim, also takes its "suffix" and "persistence". */}}
 {{- define "fileswarm.claim" -}}
 {{- $persistence := .persistence | default (get .root.Values .name).persistence | default dict }}

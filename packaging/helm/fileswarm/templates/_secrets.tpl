@@ -26,6 +26,7 @@ The result is cached in .Values, so that all templates see the same random value
       "publisher-key" "mirror-key" "archive-key" }}
     {{- $data = merge $data (dict . (randAlphaNum 40 | b64enc)) }}
   {{- end }}
+  {{- $data = merge $data (dict "gateway-token" (print "hf_" (randAlphaNum 40) | b64enc)) }}
   {{- $data = merge $data (dict "installation-id" (randAlphaNum 8 | lower | b64enc)) }}
   {{- $_ := set .Values "cachedSecretData" $data }}
 {{- end }}

@@ -1,7 +1,6 @@
 {{- $tracker := dict "root" . "name" "tracker" }}
 {{- $values := .Values.tracker }}
-{{- /* "helm upgrade --reuse-values" from an earlier chart brings no defaults. */}}
-{{- $backup := $values.backup | default dict | mergeOverwrite (dict "every" "1h" "keep" 48 "size" "5Gi") }}
+{{- $backup := include "fileswarm.backup" . | fromJson }}
 {{- /* A new release may migrate the database, so no former tracker may run beside it. "helm template" cannot see what runs. */}}
 {{- $image := (include "fileswarm.image" $tracker | fromYaml).image }}
 {{- $keepsImage := false }}

@@ -10,7 +10,7 @@
   {{- if not (or .persistence.enabled .mongodb.existingSecret) }}
     {{- fail "the tracker would lose its store with its pod: enable tracker.persistence, or set tracker.mongodb.existingSecret" }}
   {{- end }}
-  {{- $backup := .backup | default dict }}
+  {{- $backup := include "fileswarm.backup" $ | fromJson }}
   {{- if and $backup.enabled (gt (int .replicas) 1) }}
     {{- fail "several trackers cannot share the backups' volume: disable tracker.backup and back up the database, or set tracker.replicas=1" }}
   {{- end }}
@@ -68,9 +68,6 @@
 {{- end }}
 
 {{- with .Values.gateway }}
-  {{- if and .enabled (not .open) (not (.persistence).enabled) }}
-    {{- fail "the gateway would lose its token with its pod: enable gateway.persistence, or set gateway.open=true" }}
-  {{- end }}
   {{- if and .enabled (gt (int .replicas) 1) (.persistence).enabled }}
     {{- fail "several gateways cannot share a volume: disable gateway.persistence, or set gateway.replicas=1" }}
   {{- end }}

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -71,7 +72,9 @@ public final class BackupOptions {
         return Optional.empty();
     }
 
-    Optional<BackupPlan> plan() {
+    Optional<BackupPlan> plan(Map<String, String> environment) {
+        String variable = environment.getOrDefault("FILESWARM_BACKUP_DIR", "");
+        Path folder = this.folder != null || variable.isBlank() ? this.folder : Path.of(variable);
         if (folder == null) {
             if (interval == null && keep == null && recovery == null) return Optional.empty();
             throw StartFailure.wrong("--backup-every, --backup-keep and --recover need --backup-dir DIR");

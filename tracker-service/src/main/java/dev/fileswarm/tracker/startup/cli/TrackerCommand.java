@@ -33,7 +33,8 @@ import picocli.CommandLine;
             "",
             "Environment:",
             "  FILESWARM_MONGODB_URI   MongoDB URI, used if no option gives one",
-            "  FILESWARM_GATEWAY_URL   Default for --gateway-url"
+            "  FILESWARM_GATEWAY_URL   Default for --gateway-url",
+            "  FILESWARM_BACKUP_DIR    Default for --backup-dir"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
@@ -206,7 +207,7 @@ public final class TrackerCommand implements Runnable {
                 agentArchives == null ? null : Options.agentArchives(agentArchives),
                 operatorTokenFile,
                 InvitationFile.readAll(invitationFiles),
-                backups.plan());
+                backups.plan(environment));
     }
 
     private Optional<String> gatewayUrl(Map<String, String> environment) {
