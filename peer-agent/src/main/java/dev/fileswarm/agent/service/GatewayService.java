@@ -62,6 +62,11 @@ public interface GatewayService {
      */
     Address ensureRunning(Options options) throws AgentException, IOException;
 
+    /**
+     * Like {@link #ensureRunning}, but a gateway that this call starts also stops shortly after the last link has ended.
+     */
+    Address ensureRunningForLinks(Options options) throws AgentException, IOException;
+
     boolean isRunning() throws AgentException, IOException;
 
     /** The trusted machines that do not exist or have another fingerprint. Empty without a gateway or a tracker. */

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.reader.LocalData;
 import dev.fileswarm.agent.download.stream.OnDemandTransfers;
@@ -52,6 +53,8 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,12 +62,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles an agent's HTTP gateway when it is asked for. An agent without one loads none of its classes. Thread-safe. */
 @NullMarked
 public final class Gateways implements GatewayService, AutoCloseable {
+    /** How long a gateway for links runs without a link. The time lets a command make the first one. */
+    static final Duration LINGER = Duration.ofSeconds(30);
+
+    private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     /** The parts of the agent that a gateway uses. */
     record Parts(
             TrackerClient tracker,
@@ -86,6 +95,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             GuestLinks links,
             ContentReader reader,
             HubRoutes hub,
+            Drops drops,
             GatewayServer server) {}
 
     private final AgentSettings agent;
@@ -95,6 +105,10 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     private volatile @Nullable Running running;
     private volatile boolean isAgentLongLived;
+    private final AtomicInteger linksInProgress = new AtomicInteger();
+
+    /** When the gateway stops unless a link needs it by then; null if it runs as long as the agent. */
+    private @Nullable Instant idleDeadline;
 
     Gateways(AgentSettings agent, Parts parts) {
         this.agent = agent;
@@ -108,6 +122,43 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     @Override
     public synchronized Address ensureRunning(Options options) throws AgentException, IOException {
+        Address address = findOrStart(options);
+        idleDeadline = null;
+        return address;
+    }
+
+    @Override
+    public synchronized Address ensureRunningForLinks(Options options) throws AgentException, IOException {
+        boolean wasRunning = isRunning();
+        Address address = findOrStart(options);
+        if (!wasRunning) stopAfterLastLink();
+        return address;
+    }
+
+    /** Makes the running gateway stop once no link needs it. */
+    public synchronized void stopAfterLastLink() {
+        idleDeadline = parts.links().now().plus(LINGER);
+        // The check runs on a thread of its own, because closing the timers interrupts theirs.
+        opened.add(Timers.start("idle gateway"))
+                .every(IDLE_CHECK_INTERVAL, () -> Thread.startVirtualThread(this::stopIfIdle));
+    }
+
+    /** A download that began before its link expired can finish. */
+    synchronized void stopIfIdle() {
+        Running gateway = running;
+        if (gateway == null || idleDeadline == null) return;
+        Instant now = parts.links().now();
+        if (linksInProgress.get() > 0
+                || !parts.links().live().isEmpty()
+                || gateway.server().isAnswering()) {
+            idleDeadline = now.plus(LINGER);
+        } else if (!now.isBefore(idleDeadline)) {
+            gateway.drops().tidy();
+            close();
+        }
+    }
+
+    private Address findOrStart(Options options) throws AgentException, IOException {
         if (!isAgentLongLived) {
             throw ErrorCode.HOME_IN_USE.exception(
                     "a download in the foreground is using this home, and a gateway would end with it",
@@ -178,7 +229,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             String url = settings.url() == null ? url(settings, port) : settings.url();
 
             Address address = new Address(url, port, folder.tokenFile());
-            running = new Running(settings, address, links, reader, hub, server);
+            running = new Running(settings, address, links, reader, hub, drops, server);
             return address;
         } finally {
             if (!isRunning()) close();
@@ -243,15 +294,23 @@ public final class Gateways implements GatewayService, AutoCloseable {
     public NewGuestLink link(GuestLinkRequest request) throws AgentException, IOException, InterruptedException {
         GuestLinkRecord.Drop drop =
                 request.upload() == null ? null : parts.uploads().accept(request.upload());
-        Running gateway = running;
-        if (gateway == null) throw GatewayService.notRunning();
+        Running gateway;
+        synchronized (this) {
+            gateway = running;
+            if (gateway == null) throw GatewayService.notRunning();
+            linksInProgress.incrementAndGet();
+        }
         GatewaySettings settings = gateway.settings();
-        return gateway.links()
-                .create(
-                        request,
-                        drop,
-                        gateway.address().url(),
-                        settings.url() == null && settings.bind().isLoopbackAddress());
+        try {
+            return gateway.links()
+                    .create(
+                            request,
+                            drop,
+                            gateway.address().url(),
+                            settings.url() == null && settings.bind().isLoopbackAddress());
+        } finally {
+            linksInProgress.decrementAndGet();
+        }
     }
 
     @Override
@@ -277,6 +336,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     @Override
     public synchronized void close() {
         running = null;
+        idleDeadline = null;
         opened.close();
         parts.artifacts().lookup().requireFingerprints(Map.of());
     }

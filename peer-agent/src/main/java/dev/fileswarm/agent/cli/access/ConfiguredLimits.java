@@ -27,7 +27,7 @@ record ConfiguredLimits(Home home) implements LimitStore {
     }
 
     /** Changes settings on behalf of a running agent. */
-    static void save(Home home, Map<String, String> changes) throws AgentException, IOException {
+    static void save(Home home, Map<String, ?> changes) throws AgentException, IOException {
         try {
             Config.read(home, Path.of(System.getProperty("user.home"))).set(changes);
         } catch (CommandFailure e) {

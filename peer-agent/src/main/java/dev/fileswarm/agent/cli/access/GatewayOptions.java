@@ -109,6 +109,11 @@ public final class GatewayOptions {
         return invocation.config().text("gateway-port").map(_ -> new GatewayOptions().settings(invocation));
     }
 
+    /** Whether the configured gateway runs only while a guest link needs it. */
+    public static boolean isForLinks(Config config) {
+        return config.flag("gateway-for-links");
+    }
+
     /** Combines options, settings and defaults. Fails if a value is invalid. */
     public GatewaySettings settings(Invocation invocation) {
         Config config = invocation.config();

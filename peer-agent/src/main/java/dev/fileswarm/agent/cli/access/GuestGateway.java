@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A gateway with the home's settings that, unless those say otherwise, listens on all addresses. */
+/** A gateway with the home's settings that, unless those say otherwise, listens on all addresses while a link needs it. */
 @NullMarked
 public record GuestGateway(Invocation invocation) implements GatewaySetup {
     private static final int MAX_TRIED_PORTS = 20;
@@ -23,19 +23,25 @@ public record GuestGateway(Invocation invocation) implements GatewaySetup {
                 + " can reach it, and "
                 + (settings.needsToken() ? "needs a link or its token" : "can read all that it serves")
                 + ". Its traffic is " + (settings.tls() == null ? "not " : "")
-                + "encrypted. It will start with the agent.";
+                + "encrypted. It runs " + (isPermanent() ? "with the agent." : "until the last link has ended.");
     }
 
     @Override
     public void start(GatewayService gateway) throws AgentException, IOException {
+        if (isPermanent()) {
+            gateway.ensureRunning(settings(null).toOptions());
+            return;
+        }
         int first = settings(null).port();
         for (int port = first; ; port++) {
             GatewaySettings settings = settings(Integer.toString(port));
             try {
-                int taken = gateway.ensureRunning(settings.toOptions()).port();
+                int taken = gateway.ensureRunningForLinks(settings.toOptions()).port();
                 ConfiguredLimits.save(
                         invocation.home(),
                         Map.of(
+                                "gateway-for-links",
+                                true,
                                 "gateway-port",
                                 Integer.toString(taken),
                                 "gateway-bind",
@@ -52,10 +58,15 @@ public record GuestGateway(Invocation invocation) implements GatewaySetup {
         }
     }
 
+    /** Whether the user has set up a gateway for every agent, whose settings then stay as they are. */
+    private boolean isPermanent() {
+        return invocation.config().text("gateway-port").isPresent() && !GatewayOptions.isForLinks(invocation.config());
+    }
+
     private GatewaySettings settings(@Nullable String port) throws AgentException {
         GatewayOptions options = new GatewayOptions();
         options.port = port;
-        if (invocation.config().text("gateway-bind").isEmpty()) options.bind = "0.0.0.0";
+        if (!isPermanent() && invocation.config().text("gateway-bind").isEmpty()) options.bind = "0.0.0.0";
         try {
             return options.settings(invocation);
         } catch (CommandFailure e) {

@@ -47,6 +47,7 @@ public final class Config {
             "gateway-port",
             "gateway-bind",
             "gateway-cache-size",
+            "gateway-for-links",
             "gateway-open",
             "gateway-tls-cert",
             "gateway-tls-key",

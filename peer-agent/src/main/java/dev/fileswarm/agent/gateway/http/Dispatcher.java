@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -33,6 +35,7 @@ final class Dispatcher extends Handler.Abstract {
     private final List<Route> routes;
     private final Route uploads;
     private final List<FolderRoute> folders;
+    private final AtomicInteger admittedRequests = new AtomicInteger();
 
     Dispatcher(AccessControl access, GuestLinks links, @Nullable String publicUrl, List<Route> routes, Route uploads) {
         this.uploads = uploads;
@@ -58,6 +61,9 @@ final class Dispatcher extends Handler.Abstract {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             callback.failed(e);
+        } catch (Error e) {
+            FatalErrors.exitIfFatal(e); // Jetty would only log it
+            throw e;
         }
         return true;
     }
@@ -75,6 +81,7 @@ final class Dispatcher extends Handler.Abstract {
             if (exchange.isCommitted()) throw e;
             exchange.sendError(e);
         } catch (IOException | RuntimeException e) {
+            FatalErrors.exitIfFatal(e);
             if (e instanceof IOException lost && exchange.isCommitted()) throw lost;
             log.error("The gateway failed to answer a request", e);
             AgentException internal = ErrorCode.INTERNAL.exception("internal error", "see the agent's log");
@@ -84,11 +91,18 @@ final class Dispatcher extends Handler.Abstract {
     }
 
     private void answerAdmitted(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        admittedRequests.incrementAndGet();
         try {
             route(exchange);
         } catch (AgentException e) {
             throw exchange.isBelowLink() && !exchange.isCommitted() ? GuestLinks.explain(e) : e;
+        } finally {
+            admittedRequests.decrementAndGet();
         }
+    }
+
+    boolean isAnswering() {
+        return admittedRequests.get() > 0;
     }
 
     private void route(Exchange exchange) throws AgentException, IOException, InterruptedException {

@@ -40,11 +40,13 @@ public final class GatewayServer implements AutoCloseable {
     private static final int INPUT_BYTES = 64 << 10;
 
     private final Server server;
+    private final Dispatcher dispatcher;
     private final int port;
     private final Map<Integer, Long> requests;
 
-    private GatewayServer(Server server, int port, Map<Integer, Long> requests) {
+    private GatewayServer(Server server, Dispatcher dispatcher, int port, Map<Integer, Long> requests) {
         this.server = server;
+        this.dispatcher = dispatcher;
         this.port = port;
         this.requests = requests;
     }
@@ -62,8 +64,9 @@ public final class GatewayServer implements AutoCloseable {
         ServerConnector connector = connector(server, settings);
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
-        server.setHandler(
-                new Dispatcher(new AccessControl(settings, token, links), links, settings.url(), routes, uploads));
+        Dispatcher dispatcher =
+                new Dispatcher(new AccessControl(settings, token, links), links, settings.url(), routes, uploads);
+        server.setHandler(dispatcher);
         Map<Integer, Long> requests = new ConcurrentHashMap<>();
         server.setRequestLog((_, response) -> requests.merge(response.getStatus(), 1L, Long::sum));
         try {
@@ -75,7 +78,7 @@ public final class GatewayServer implements AutoCloseable {
                     "choose another with --port and --bind, or with \"gateway-port\" and \"gateway-bind\" in config.toml");
         }
         LifeCycle.start(server);
-        return new GatewayServer(server, connector.getLocalPort(), requests);
+        return new GatewayServer(server, dispatcher, connector.getLocalPort(), requests);
     }
 
     private static ServerConnector connector(Server server, GatewaySettings settings) throws AgentException {
@@ -103,6 +106,11 @@ public final class GatewayServer implements AutoCloseable {
 
     public int port() {
         return port;
+    }
+
+    /** Whether a request that was admitted is still under way. */
+    public boolean isAnswering() {
+        return dispatcher.isAnswering();
     }
 
     /** The number of finished requests, by HTTP status. */

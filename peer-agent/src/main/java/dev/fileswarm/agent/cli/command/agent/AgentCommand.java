@@ -75,7 +75,7 @@ public abstract class AgentCommand extends Command {
     /** Runs the agent, with the gateway if the settings ask for it. */
     protected final ExitStatus runAgent(String name, String bind)
             throws IOException, AgentException, InterruptedException {
-        return runAgent(name, bind, GatewayOptions.configured(invocation()));
+        return runAgent(name, bind, GatewayOptions.configured(invocation()), GatewayOptions.isForLinks(config()));
     }
 
     /**
@@ -83,8 +83,9 @@ public abstract class AgentCommand extends Command {
      *
      * @param name null for the one that this home has
      * @param bind the address for peers; null for that of the settings
+     * @param isForLinks whether the gateway runs only while a guest link needs it
      */
-    protected final ExitStatus runAgent(String name, String bind, Optional<GatewaySettings> gateway)
+    protected final ExitStatus runAgent(String name, String bind, Optional<GatewaySettings> gateway, boolean isForLinks)
             throws IOException, AgentException, InterruptedException {
 
         PortRange ports = portRange == null ? null : PortRange.parse(portRange, "--port-range");
@@ -102,8 +103,11 @@ public abstract class AgentCommand extends Command {
                 };
                 Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop the agent"));
                 // Before the local API opens, so that a command which has started this agent finds the gateway.
-                if (gateway.isPresent())
+                if (gateway.isPresent()
+                        && !(isForLinks && agent.gateway().links().isEmpty())) {
                     reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
+                    if (isForLinks) agent.gateway().stopAfterLastLink();
+                }
                 agent.gateway().becomeLongLived();
                 try (MetricsServer _ = metrics.isPresent() ? serveMetrics(agent, metrics.get()) : null;
                         LocalApi _ = OwnAgent.serve(agent, invocation());

@@ -67,7 +67,9 @@ public final class GatewayCommand extends AgentCommand {
                     FirstSteps.howToGetName(invocation()));
         }
         Optional<AgentService> running = agent().running();
-        return running.isEmpty() ? runAgent(null, null, Optional.of(settings)) : startIn(running.get(), settings);
+        return running.isEmpty()
+                ? runAgent(null, null, Optional.of(settings), /* isForLinks= */ false)
+                : startIn(running.get(), settings);
     }
 
     private ExitStatus startIn(AgentService agent, GatewaySettings settings) throws IOException, AgentException {

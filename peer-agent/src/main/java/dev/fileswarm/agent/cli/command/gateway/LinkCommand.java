@@ -59,7 +59,7 @@ public final class LinkCommand extends Command {
 
     @Option(
             names = "--start-gateway",
-            description = "If no gateway runs, start one on all addresses, and remember that.")
+            description = "If no gateway runs, run one on all addresses until the last link has ended.")
     boolean startGateway;
 
     @Mixin
@@ -79,7 +79,8 @@ public final class LinkCommand extends Command {
             throw CommandFailure.usage("--follow cannot be combined with --upload", "leave one of them out");
         GuestLinkTarget subject = new GuestLinkTarget(invocation(), target, share, allow);
         if (folder.isEmpty()) subject.requireWellFormed();
-        boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
+        boolean hasConsent = startGateway || GatewayOptions.isForLinks(config());
+        boolean mayStart = hasConsent || new Confirmation(invocation()).isInteractive();
         if (!mayStart
                 && !agent().isRunning()
                 && GatewayOptions.configured(invocation()).isEmpty())
@@ -95,7 +96,7 @@ public final class LinkCommand extends Command {
             if (!mayStart) throw withOption(e, subject);
             GuestGateway gateway = new GuestGateway(invocation());
             output().note("links need the gateway, this machine's web server. " + gateway.describe());
-            if (!startGateway && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;
+            if (!hasConsent && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;
             gateway.start(agent.gateway());
             print(agent.gateway().link(request));
         }
@@ -106,7 +107,7 @@ public final class LinkCommand extends Command {
     private AgentException withOption(AgentException notRunning, GuestLinkTarget subject) {
         if (config().name().isEmpty())
             return notRunning.reworded(String.valueOf(notRunning.getMessage()), FirstSteps.howToGetName(invocation()));
-        Advice advice = Advice.of("to start it, now and with every agent, repeat this with your other options: ")
+        Advice advice = Advice.of("to run it until the last link has ended, repeat this with your other options: ")
                 .command("link " + (upload.isWanted ? "--upload " : "") + ShellWord.of(target)
                         + (!upload.isWanted && subject.existsHere() ? " --share" : "") + " --start-gateway");
         return notRunning.reworded(String.valueOf(notRunning.getMessage()), advice);

@@ -48,7 +48,8 @@ public final class Drops implements AutoCloseable {
         if (!isTidyDue.getAndSet(true)) timers.after(NOTICE_DELAY, this::tidy);
     }
 
-    private void tidy() {
+    /** Reports the files that have arrived, and deletes the unfinished ones that cannot be resumed. */
+    public void tidy() {
         isTidyDue.set(false);
         byId.values().forEach(Drop::tellArrivals);
         byId.keySet().removeIf(id -> links.find(id).isEmpty());

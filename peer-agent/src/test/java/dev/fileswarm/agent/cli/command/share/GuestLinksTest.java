@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
@@ -9,6 +10,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -94,6 +96,25 @@ class GuestLinksTest extends TwoWritersFixture {
         ok(cleo.run("withdraw", url));
         assertThat(fetch(url + "a").statusCode()).isEqualTo(403);
         assertThat(fetch(following).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void an_agent_starts_the_gateway_of_links_only_while_one_is_live() throws Exception {
+        CommandLineRunner dora = homes.online("dora");
+        Files.writeString(dora.home().resolveSibling("menu.txt"), "soup");
+        ok(dora.run("offer", "menu.txt"));
+        Ran first = dora.run("link", "menu.txt", "--start-gateway");
+        ok(first);
+        String url = first.out().strip();
+        ok(dora.run("withdraw", url));
+
+        homes.stop(dora);
+        homes.start(dora, "dora");
+
+        assertThatThrownBy(() -> fetch(url)).isInstanceOf(ConnectException.class);
+        Ran again = dora.run("link", "menu.txt");
+        assertThat(ok(again)).contains("until the last link has ended");
+        assertThat(fetch(again.out().strip()).body()).isEqualTo("soup");
     }
 
     @Test
