@@ -5073,7 +5073,8 @@ paths:
     put:
       description: "Revokes the tokens of every name with that key, and blocks their\
         \ registration and sign-in. Other peers reject them from their next heartbeat.\
-        \ Offers remain until the name is deregistered."
+        \ Offers remain until the name is deregistered. The invitation that the machine\
+        \ joined by is replaced first."
       operationId: banPeer
       parameters:
       - example: ann
@@ -5087,9 +5088,23 @@ paths:
             type: string
             pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: "Leave the machine's invitation usable, so that its link admits\
+          \ the machine again."
+        in: query
+        name: keepInvitation
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replacements"
+          description: "Done. The machine's invitation was usable, and has been replaced."
         "204":
-          description: No Content
+          description: Done. No invitation was replaced.
         "400":
           content:
             application/problem+json:
@@ -5100,10 +5115,13 @@ paths:
                   $ref: "#/components/examples/name-invalid"
                 unknown-parameter:
                   $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
-            \ Unknown parameter. `name-invalid`: Invalid name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -10588,7 +10606,8 @@ paths:
     delete:
       description: "Releases your own name, or any name for an operator, and removes\
         \ its offers, holdings and tokens. Can be repeated with the revoked token\
-        \ until the name is registered again."
+        \ until the name is registered again. For an operator, the invitation that\
+        \ the machine joined by is replaced first."
       operationId: deregisterPeer
       parameters:
       - example: swagger-example
@@ -10602,9 +10621,23 @@ paths:
             type: string
             pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: "Leave the machine's invitation usable, so that its link admits\
+          \ the machine again."
+        in: query
+        name: keepInvitation
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replacements"
+          description: "Done. The machine's invitation was usable, and has been replaced."
         "204":
-          description: No Content
+          description: Done. No invitation was replaced.
         "400":
           content:
             application/problem+json:
@@ -10615,10 +10648,13 @@ paths:
                   $ref: "#/components/examples/name-invalid"
                 unknown-parameter:
                   $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
-            \ Unknown parameter. `name-invalid`: Invalid name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -16434,6 +16470,10 @@ components:
         expiresAt:
           type: string
           format: date-time
+        file:
+          type: string
+          description: The name of the tracker's `--invitation-file` that it belongs
+            to.
         groups:
           type: array
           items:
@@ -18012,6 +18052,15 @@ components:
       required:
       - through
       - versions
+    Replacements:
+      type: object
+      properties:
+        replacements:
+          type: array
+          items:
+            $ref: "#/components/schemas/IssuedInvitation"
+      required:
+      - replacements
     ReportRequest:
       type: object
       additionalProperties: false

@@ -54,6 +54,7 @@ import { Store } from '/kit/store.js';
  * @property {boolean} ephemeral
  * @property {boolean} reusableNames
  * @property {string} [note]
+ * @property {string} [file]
  */
 
 /**

@@ -12,6 +12,7 @@ import { AuditView } from './audit.js';
 import { FilesView } from './files.js';
 import { GroupsView } from './groups.js';
 import { InvitationsView } from './invitations.js';
+import { NewInvitations } from './invite.js';
 import { JoinView } from './join.js';
 import { MEMBER_SECTIONS } from './member-parts.js';
 import { MemberView } from './member.js';
@@ -66,6 +67,7 @@ function Dashboard() {
       banner=${error && html`<${ConnectionBanner} error=${error} />`}
     >
       ${content()}
+      <${NewInvitations} />
     <//>
   `;
 }

@@ -1,8 +1,9 @@
 // Creates invitations, and shows their join links. The tracker returns a link only once.
 
 import { Dialog } from '/kit/dialog.js';
-import { html, useState } from '/kit/preact.js';
+import { html } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
+import { Store, useStore } from '/kit/store.js';
 import { request } from './api.js';
 import { FormButton, wordsOf } from './forms.js';
 import { parseLabel } from './names.js';
@@ -13,10 +14,16 @@ import { InvitationCommands } from './join.js';
 const DAY_SECONDS = 86_400;
 const LIFETIMES = { 'In 1 day': DAY_SECONDS, 'In 1 hour': 3_600, 'In 7 days': 7 * DAY_SECONDS, 'In 90 days': 90 * DAY_SECONDS, Never: 0 };
 
+/** The new invitations that the operator has not closed yet. They outlast the view that has made them. */
+const unread = new Store(/** @type {NewInvitation[]} */ ([]));
+
+/** @param {NewInvitation[]} invitations */
+export function showInvitations(invitations) {
+  unread.value = [...unread.value, ...invitations];
+}
+
 /** @param {{onDone?: () => unknown}} props */
 export function InviteButton({ onDone }) {
-  const [created, setCreated] = useState(/** @type {NewInvitation | null} */ (null));
-
   /** @param {FormData} fields */
   async function submit(fields) {
     const site = String(fields.get('site')).trim();
@@ -29,7 +36,7 @@ export function InviteButton({ onDone }) {
       reusableNames: fields.get('kind') === 'reusable',
       note: String(fields.get('note')).trim() || undefined,
     };
-    setCreated(await request('POST', ['invitations'], { json }));
+    showInvitations([await request('POST', ['invitations'], { json })]);
     onDone?.();
   }
 
@@ -51,16 +58,13 @@ export function InviteButton({ onDone }) {
         <${Kind} value="ephemeral" label="Ephemeral">A container or CI job leaves when it stops.<//>
       </div>
     <//>
-    ${created && html`<${Created} created=${created} onClose=${() => setCreated(null)} />`}
   `;
 }
 
 /** @param {{onDone: () => unknown}} props */
 export function ReplaceStandingButton({ onDone }) {
-  const [created, setCreated] = useState(/** @type {NewInvitation | null} */ (null));
-
   async function submit() {
-    setCreated(await request('POST', ['standing-invitation']));
+    showInvitations([await request('POST', ['standing-invitation'])]);
     onDone();
   }
 
@@ -68,7 +72,6 @@ export function ReplaceStandingButton({ onDone }) {
     <${FormButton} title="Replace standing link" action="Replace" icon="refresh" onSubmit=${submit}>
       <p>The tracker's own join link stops working, and you get a new one. Machines that have joined stay.</p>
     <//>
-    ${created && html`<${Created} created=${created} onClose=${() => setCreated(null)} />`}
   `;
 }
 
@@ -80,11 +83,16 @@ function Kind({ value, label, children }) {
   </label>`;
 }
 
-/** @param {{created: NewInvitation, onClose: () => void}} props */
-function Created({ created, onClose }) {
-  const actions = html`<button type="button" onClick=${onClose}>Done</button>`;
-  return html`<${Dialog} title="Invitation ${created.invitation.id}" wide actions=${actions} onClose=${onClose}>
+/** Shows the next unread invitation. */
+export function NewInvitations() {
+  const [created, ...rest] = useStore(unread);
+  if (!created) return null;
+  const { id, file } = created.invitation;
+  const close = () => (unread.value = rest);
+  const actions = html`<button type="button" onClick=${close}>Done</button>`;
+  return html`<${Dialog} key=${id} title="Invitation ${id}" wide actions=${actions} onClose=${close}>
     <${Notice} icon="lock">Copy what you need now, and treat it like a password. This page cannot show it again.<//>
+    ${file && html`<${Notice} tone="warning">No machine can join with the file ${file} until you put the part after the link's last dot into it.<//>`}
     <${InvitationCommands} created=${created} />
   <//>`;
 }

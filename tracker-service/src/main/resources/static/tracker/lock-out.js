@@ -1,4 +1,4 @@
-// Banning and removing a machine. Neither keeps it out while its invitation is usable, so both offer to revoke that.
+// Banning and removing a machine. Neither keeps it out while its invitation is usable, so the tracker replaces that.
 
 import { abridge, count } from '/kit/format.js';
 import { html } from '/kit/preact.js';
@@ -6,6 +6,7 @@ import { Notice } from '/kit/status.js';
 import { toast } from '/kit/toast.js';
 import { confirmed } from './actions.js';
 import { find, readList, request } from './api.js';
+import { showInvitations } from './invite.js';
 
 /** @import { Member, MemberDetails } from './api.js' */
 
@@ -18,7 +19,7 @@ export function ban(name) {
     <p>${name} loses access, and so does every other name with the same key. You can lift the ban later.</p>
     ${isOpen && html`<p>This tracker is open, so the machine can join again with a new key.</p>`}
   `;
-  return lockOut(name, { action: 'Ban', explain }, () => request('PUT', ['bans', name]).then(() => `Banned ${name}.`));
+  return lockOut(name, { action: 'Ban', explain }, (send) => send('PUT', 'bans').then(() => `Banned ${name}.`));
 }
 
 /**
@@ -47,10 +48,10 @@ export function removeMember(name) {
       <label class="option"><input type="checkbox" name="ban" onChange=${choose} />Also ban its name and key</label>
     `}
   `;
-  return lockOut(name, { action: 'Remove', explain }, async ({ canReturn }) => {
+  return lockOut(name, { action: 'Remove', explain }, async (send, { canReturn }) => {
     // The tracker knows the key only until the removal.
-    if (shouldBan) await request('PUT', ['bans', name]);
-    await request('DELETE', ['peers', name]);
+    if (shouldBan) await send('PUT', 'bans');
+    await send('DELETE', 'peers');
     if (shouldBan) return `Removed and banned ${name}.`;
     return canReturn ? `Removed ${name}. Its agent joins again if it runs.` : `Removed ${name}.`;
   });
@@ -59,39 +60,38 @@ export function removeMember(name) {
 /**
  * @param {string} name
  * @param {{action: string, explain: (consequences: Consequences) => import('/kit/preact.js').View}} wording
- * @param {(consequences: Consequences) => Promise<string>} change says what it has done
+ * @param {(send: (method: 'PUT' | 'DELETE', route: string) => Promise<void>, consequences: Consequences) => Promise<string>} change says what it has done
  * @returns {Promise<boolean>} whether the user confirmed and the change succeeded
  */
 async function lockOut(name, { action, explain }, change) {
   const consequences = await readConsequences(name).catch((error) => toast(error.message, 'danger'));
   if (!consequences) return false;
-  const { invitationId, others } = consequences;
-  let shouldRevoke = false;
-  const choose = (/** @type {{currentTarget: HTMLInputElement}} */ event) => (shouldRevoke = event.currentTarget.checked);
+  const { mayHoldLink, others } = consequences;
+  let keepInvitation = false;
+  const choose = (/** @type {{currentTarget: HTMLInputElement}} */ event) => (keepInvitation = event.currentTarget.checked);
   const text = html`<div class="stack">
     ${explain(consequences)}
-    ${invitationId &&
+    ${mayHoldLink &&
     html`
-      <${Notice} tone="warning" title="Its invitation is still usable">
-        Anyone who has that link can join again. ${others.length > 0 && `Also joined with it: ${abridge(others)}.`}
+      <${Notice} title="Its join link stops working">
+        If that link is still usable, you get a new one. Other machines stay. ${others.length > 0 && `Also joined with it: ${abridge(others)}.`}
       <//>
-      <label class="option"><input type="checkbox" onChange=${choose} />Also revoke invitation ${invitationId}</label>
+      <label class="option"><input type="checkbox" onChange=${choose} />Keep the link, with which it can join again</label>
     `}
   </div>`;
-  return confirmed({ title: `${action} ${name}?`, text, action, danger: true }, '', async () => {
-    // Revoking comes first, so that the machine cannot join again in between.
-    if (invitationId && shouldRevoke) await request('DELETE', ['invitations', invitationId]);
-    toast(await change(consequences));
-  });
+  /** @type {Parameters<typeof change>[0]} */
+  const send = async (method, route) => showInvitations((await request(method, [route, name], { params: { keepInvitation: String(keepInvitation) } }))?.replacements ?? []);
+  return confirmed({ title: `${action} ${name}?`, text, action, danger: true }, '', async () => toast(await change(send, consequences)));
 }
 
 /** @param {string} name */
 async function readConsequences(name) {
   /** @type {[MemberDetails | null, import('./api.js').Tracker]} */
   const [details, tracker] = await Promise.all([find(['members', name]), request('GET', ['tracker'])]);
-  const invitationId = details?.invitation?.state === 'usable' ? details.invitation.id : null;
+  const invitationId = details?.invitation?.id;
   /** @type {{items: Member[]}} */
   const joined = invitationId ? await readList(['members'], { params: { invitation: invitationId } }) : { items: [] };
   const others = joined.items.map((member) => member.name).filter((other) => other !== details?.member.name);
-  return { owns: details?.owns ?? [], invitationId, others, isOpen: tracker.open, canReturn: tracker.open && !details?.member.banned };
+  const mayHoldLink = details?.invitation ? ['usable', 'revoked'].includes(details.invitation.state) : !tracker.open;
+  return { owns: details?.owns ?? [], mayHoldLink, others, isOpen: tracker.open, canReturn: tracker.open && !details?.member.banned };
 }

@@ -1,12 +1,16 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.Delivery;
 import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerHttp;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.machine.Invitation;
 import dev.fileswarm.agent.tracker.machine.Machine;
 import dev.fileswarm.protocol.name.PeerName;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 
 /** Members, invitations, groups, bans and the audit log. All but the reports need the operator token. Thread-safe. */
 @NullMarked
@@ -30,6 +35,8 @@ public final class MemberClient {
     public record Status(@Nullable String site, @Nullable Long freeDiskBytes) {}
 
     private record Probe(@Nullable Boolean reachable) {}
+
+    private record Replacements(List<Invitation.Issued> replacements) {}
 
     /** A retired key is listed under a placeholder, which is no machine's name. */
     private record ListedBan(PeerName name, boolean retired) {}
@@ -119,10 +126,38 @@ public final class MemberClient {
                 .toList();
     }
 
-    public void setBanned(PeerName name, boolean isBanned) throws TrackerException {
+    /** Returns the invitations that have replaced the machine's. */
+    public List<Invitation.Issued> ban(PeerName name, boolean keepsInvitation) throws TrackerException {
+        return lockOut("PUT", new Query("/bans/" + Query.segment(name)), name + " is banned", keepsInvitation);
+    }
+
+    /** Returns the invitations that have replaced the machine's. */
+    public List<Invitation.Issued> remove(PeerName name, boolean keepsInvitation) throws TrackerException {
+        return lockOut("DELETE", new Query("/peers/" + Query.segment(name)), name + " was removed", keepsInvitation);
+    }
+
+    private List<Invitation.Issued> lockOut(String method, Query route, String effect, boolean keepsInvitation)
+            throws TrackerException {
+        Delivery delivery = new Delivery(
+                route.with("keepInvitation", keepsInvitation ? true : null).causing(Effect.safeToRepeat(effect)));
+        JavaType type = Json.type(Replacements.class);
+        try {
+            TrackerHttp.Answer answer = tracker.deliver(
+                    method, delivery, null, ExpectedBody.of(type).orAbsent());
+            return answer.status() == 204
+                    ? List.of()
+                    : Answers.<Replacements>read(answer, type).replacements();
+        } catch (TrackerProblemException e) {
+            if (delivery.isInDoubt() && e.is(ProblemCode.UNKNOWN_PEER)) return List.of();
+            throw e;
+        }
+    }
+
+    public void unban(PeerName name) throws TrackerException {
         tracker.send(
-                isBanned ? "PUT" : "DELETE",
-                new Query("/bans/" + Query.segment(name)).causing(Effect.safeToRepeat(name + " is banned")),
+                "DELETE",
+                new Query("/bans/" + Query.segment(name))
+                        .causing(Effect.safeToRepeat("the ban of " + name + " was lifted")),
                 null);
     }
 

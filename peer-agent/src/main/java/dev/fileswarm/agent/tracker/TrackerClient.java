@@ -262,7 +262,7 @@ public final class TrackerClient implements AutoCloseable {
         return lease;
     }
 
-    /** Gives a name up: this peer's own, or any for an operator. */
+    /** Gives this peer's name up. */
     public void deregister(PeerName name) throws TrackerException {
         delete(peerPath(name).causing(Effect.safeToRepeat(name + " was removed")), ProblemCode.UNKNOWN_PEER);
     }

@@ -69,7 +69,7 @@ class MachineLifeTest {
                         .content()
                         .doesNotContain("inv_"));
 
-        assertThat(admin("ban laptop").expect(0).err()).contains("still usable", "--revoke", ": desk");
+        assertThat(admin("ban laptop --keep-invitation").expect(0).err()).contains("still usable", ": desk");
         assertThat(home("laptop").run("who").expect(4).err()).contains("banned");
         assertThat(home("laptop")
                         .run("--as", "disguise", "register", "disguise")
@@ -77,7 +77,11 @@ class MachineLifeTest {
                         .err())
                 .contains("not a member");
 
-        assertThat(admin("ban laptop --revoke --json").expect(0).out()).contains("\"canRejoin\":false");
+        String successor =
+                admin("ban laptop").expect(0).out().strip().lines().toList().getLast();
+        home("newcomer").run("join", successor, "--name", "newcomer").expect(0);
+        assertThat(admin("ban laptop --revoke --json").expect(0).out())
+                .contains("\"canRejoin\":false", "\"replacements\":[]");
         assertThat(home("thief").run("join", link, "--name", "thief").expect(4).err())
                 .contains("has been revoked", "operator");
         home("desk").run("join", link).expect(0);
@@ -91,6 +95,28 @@ class MachineLifeTest {
         assertThat(admin("log laptop").expect(0).out())
                 .containsSubsequence("join", "ban", "unban", "remove", "join")
                 .doesNotContain("inv_");
+    }
+
+    @Test
+    void the_standing_link_in_a_banned_or_removed_home_admits_no_machine() {
+        String link = invite("--standing");
+        home("lost").run("join", link, "--name", "lost").expect(0);
+        home("retired").run("join", link, "--name", "retired").expect(0);
+        Running retired = startAgent(home("retired"), "retired");
+
+        assertThat(admin("ban lost --json").expect(0).out())
+                .contains("\"canRejoin\":false", "\"replacements\":[{\"link\":\"http");
+        assertThat(home("lost")
+                        .run("--as", "found", "register", "found")
+                        .expect(4)
+                        .err())
+                .contains("has been revoked");
+        home("retired").run("who").expect(0);
+
+        String successor =
+                admin("remove retired").expect(0).out().strip().lines().toList().getLast();
+        retired.await("refuses this peer.*has been revoked");
+        home("heir").run("join", successor, "--name", "heir").expect(0);
     }
 
     @Test
@@ -162,7 +188,7 @@ class MachineLifeTest {
     void a_container_that_the_tracker_has_forgotten_joins_again() {
         Fileswarm container = invited("container", invite("--uses 2"));
         container.run("register", "container").expect(0);
-        admin("remove container").expect(0);
+        admin("remove container --keep-invitation").expect(0);
 
         assertThat(container.run("who").expect(0).out()).contains("container (you)");
 

@@ -130,12 +130,16 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_removed_node_stays_out_once_its_invitation_is_revoked() throws Exception {
+    void a_removed_node_stays_out() throws Exception {
         try (MountedCluster cluster = new MountedCluster(folder)) {
             Running agent = cluster.pod(NODE).start("peer");
             String name = nameOf(agent);
 
-            cluster.home("tracker").run("admin", "remove", name, "--revoke").expect(0);
+            assertThat(cluster.home("tracker")
+                            .run("admin", "remove", name)
+                            .expect(0)
+                            .err())
+                    .contains("the file nodes");
 
             agent.await("refuses this peer.*has been revoked");
             assertThat(members(cluster)).doesNotContain(name);
@@ -148,7 +152,9 @@ class NodeLifeTest {
             podWithKey(cluster, NODE).run("register", "mirror").expect(0);
             Running agent = cluster.pod(NODE).start("peer");
 
-            cluster.home("tracker").run("admin", "remove", nameOf(agent)).expect(0);
+            cluster.home("tracker")
+                    .run("admin", "remove", nameOf(agent), "--keep-invitation")
+                    .expect(0);
 
             String name = agent.await("joined again as (mirror-\\w{8}); restart the agent")
                     .group(1);

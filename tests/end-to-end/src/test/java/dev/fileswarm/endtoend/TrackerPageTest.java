@@ -470,7 +470,7 @@ class TrackerPageTest {
     }
 
     @Test
-    void an_invitation_admits_machines_until_a_ban_revokes_it_and_the_log_shows_both() throws IOException {
+    void an_invitation_admits_machines_until_a_ban_replaces_it_and_the_log_shows_both() throws IOException {
         signInAndOpen("invitations");
         browser.click("button", "Invite machines");
         fill("uses", "5");
@@ -493,8 +493,10 @@ class TrackerPageTest {
         browser.await(".chip", "@rack7");
         browser.click(".view-header button", "Ban");
         browser.await("dialog", "Also joined with it: honest.");
-        browser.click("dialog input[type=checkbox]");
-        browser.confirm("Ban");
+        browser.click("dialog .primary");
+        String successor = browser.await("#join-link code").getText();
+        browser.confirm("Done");
+        network.home("newcomer").run("join", successor, "--name", "newcomer").expect(0);
         browser.await(".view-header .badge", "Banned");
         assertThat(network.home("thief").run("join", link, "--name", "thief").err())
                 .contains("revoked");

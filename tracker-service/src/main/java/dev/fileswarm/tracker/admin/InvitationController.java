@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.admin;
 
-import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitation;
+import dev.fileswarm.tracker.invitation.InvitationView;
 import dev.fileswarm.tracker.invitation.Invitations;
+import dev.fileswarm.tracker.invitation.IssuedInvitation;
+import dev.fileswarm.tracker.invitation.JoinLinks;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.signing.StandingInvitation;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -14,7 +14,6 @@ import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Page;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -57,22 +56,6 @@ class InvitationController {
         this.peers = peers;
     }
 
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record IssuedInvitation(
-            @Schema(requiredMode = REQUIRED) InvitationView invitation,
-
-            @Schema(
-                    requiredMode = REQUIRED,
-                    description = "The `joinSecret` for registering. No other response has it.")
-            String secret,
-
-            @Schema(description = "The join link. Absent if the tracker does not know its public address.") @Nullable
-            String link,
-
-            @Schema(description = "A shell command that installs the agent and joins, if the tracker serves one.")
-            @Nullable
-            String installLine) {}
-
     @Operation(operationId = "createInvitation", summary = "Create an invitation")
     @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.NAME_INVALID, ErrorCode.UNKNOWN_PEER})
     @PostMapping("/invitations")
@@ -80,7 +63,7 @@ class InvitationController {
     IssuedInvitation create(@Valid @RequestBody InvitationRequest request, Caller caller) {
         Peers.requireOperator(caller);
         String secret = JoinSecret.forInvitation(new SecureRandom());
-        return issued(invitations.create(secret, request.terms(clock.instant(), peers)), secret);
+        return links.issue(invitations.create(secret, request.terms(clock.instant(), peers)), secret);
     }
 
     @Operation(
@@ -93,7 +76,7 @@ class InvitationController {
     IssuedInvitation replaceStanding(Caller caller) {
         Peers.requireOperator(caller);
         String secret = standing.replace();
-        return issued(invitations.withSecret(secret).orElseThrow(), secret);
+        return links.issue(invitations.withSecret(secret).orElseThrow(), secret);
     }
 
     @Operation(operationId = "listInvitations", summary = "List invitations", description = "Sorted by id.")
@@ -131,15 +114,5 @@ class InvitationController {
         if (id.equals(STANDING) || (invitation.standing() && invitation.revokedAt() == null)) standing.revoke();
         else invitations.revoke(id);
         return InvitationView.of(invitations.get(invitation.id()), clock.instant());
-    }
-
-    private IssuedInvitation issued(Invitation invitation, String secret) {
-        return new IssuedInvitation(
-                InvitationView.of(invitation, clock.instant()),
-                secret,
-                links.link(secret).orElse(null),
-                invitation.terms().replaces() == null
-                        ? links.installLine(secret).orElse(null)
-                        : null);
     }
 }

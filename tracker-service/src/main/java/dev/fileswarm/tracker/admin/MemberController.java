@@ -5,6 +5,7 @@ import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.name.Label;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.invitation.InvitationView;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.member.ArtifactRoles;

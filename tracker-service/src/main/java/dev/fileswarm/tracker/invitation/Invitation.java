@@ -18,6 +18,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param hash the SHA-256 of the secret, in hexadecimal
  * @param standing whether its secret is, or was, the one in the tracker's own join link
  * @param file the name of the file that provided its secret; null if the tracker made it
+ * @param origin the id of the first invitation in a series of replacements; null outside of such a series
  */
 @Document("invitations")
 public record Invitation(
@@ -28,7 +29,8 @@ public record Invitation(
         long used,
         Instant createdAt,
         @Nullable Instant revokedAt,
-        @Nullable String file) {
+        @Nullable String file,
+        @Nullable String origin) {
     /** Whether an invitation admits a machine, or why not. */
     public enum State {
         @JsonProperty("usable")
@@ -39,6 +41,17 @@ public record Invitation(
         USED_UP,
         @JsonProperty("expired")
         EXPIRED
+    }
+
+    /** Whether both are the same invitation, or one has taken the other's place. */
+    public boolean isOfSeries(Invitation other) {
+        return series().equals(other.series())
+                || (standing && other.standing)
+                || (file != null && file.equals(other.file));
+    }
+
+    String series() {
+        return Objects.requireNonNullElse(origin, id);
     }
 
     public State state(Instant now) {

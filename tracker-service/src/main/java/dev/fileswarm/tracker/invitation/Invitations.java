@@ -59,11 +59,14 @@ public class Invitations implements StoreIndexes {
     public Invitation create(String secret, Terms terms) {
         Instant cutoff = clock.instant().minus(RETENTION);
         for (String end : List.of("revokedAt", "terms.expiresAt")) {
-            // A file may provide its revoked secret again at any later start.
+            // A file may provide its revoked secret again at any later start. A replaced invitation ties its members to
+            // its successor.
             mongo.remove(
                     Query.query(where("standing")
                             .is(false)
                             .and("file")
+                            .exists(false)
+                            .and("origin")
                             .exists(false)
                             .and(end)
                             .lt(cutoff)),
@@ -172,9 +175,35 @@ public class Invitations implements StoreIndexes {
             audit.record(AuditAction.REVOKE, id, null);
     }
 
+    /**
+     * Revokes an invitation, and stores one with the same terms and remaining uses under a new secret. Empty if the invitation was
+     * revoked already, so that concurrent calls leave one successor.
+     */
+    public Optional<Invitation> replace(Invitation former, String secret) {
+        Instant now = clock.instant();
+        if (!update(unrevoked(former.id()), new Update().set("revokedAt", now).set("origin", former.series())))
+            return Optional.empty();
+        audit.record(AuditAction.REVOKE, former.id(), null);
+        long used = get(former.id()).used();
+        Invitation successor = BulkInsert.one(
+                mongo,
+                new Invitation(
+                        idOf(secret),
+                        hash(secret),
+                        false,
+                        former.terms(),
+                        used,
+                        now,
+                        null,
+                        former.file(),
+                        former.series()));
+        audit.record(AuditAction.INVITE, successor.id(), "replaces invitation " + former.id());
+        return Optional.of(successor);
+    }
+
     private Invitation insert(String secret, boolean standing, Terms terms, Instant createdAt, @Nullable String file) {
         return BulkInsert.one(
-                mongo, new Invitation(idOf(secret), hash(secret), standing, terms, 0, createdAt, null, file));
+                mongo, new Invitation(idOf(secret), hash(secret), standing, terms, 0, createdAt, null, file, null));
     }
 
     private static Criteria unrevoked(String id) {

@@ -1,9 +1,9 @@
 /**
- * Invitations: the secrets that admit new members, their terms, and the count of their uses.
+ * Invitations: the secrets that admit new members, their terms, their links, and the count of their uses.
  *
  * <p>It must not know members or their names.
  */
-@ApplicationModule(allowedDependencies = {"shared", "problem", "store", "audit"})
+@ApplicationModule(allowedDependencies = {"shared", "problem", "store", "audit", "install"})
 @NullMarked
 package dev.fileswarm.tracker.invitation;
 

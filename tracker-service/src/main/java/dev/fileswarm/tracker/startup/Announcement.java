@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.startup;
 
 import dev.fileswarm.protocol.TrackerFile;
-import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.InstallLine;
+import dev.fileswarm.tracker.invitation.JoinLinks;
 import dev.fileswarm.tracker.startup.data.DataFolder;
 import dev.fileswarm.tracker.startup.data.ServerCertificate;
 import dev.fileswarm.tracker.startup.failure.StartFailure;

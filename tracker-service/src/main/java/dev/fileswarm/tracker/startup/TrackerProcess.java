@@ -2,11 +2,11 @@ package dev.fileswarm.tracker.startup;
 
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.TrackerApplication;
-import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.invitation.Invitations;
+import dev.fileswarm.tracker.invitation.JoinLinks;
 import dev.fileswarm.tracker.peer.member.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.member.Operators;
 import dev.fileswarm.tracker.peer.signing.Cluster;

@@ -6,7 +6,6 @@
  */
 @org.springframework.modulith.ApplicationModule(
         allowedDependencies = {
-            "admin",
             "audit",
             "backup",
             "embedded",

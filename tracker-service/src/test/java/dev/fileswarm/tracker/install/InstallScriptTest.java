@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.NewMachine.Result;
+import dev.fileswarm.tracker.invitation.JoinLinks;
 import dev.fileswarm.tracker.platform.Needs;
 import dev.fileswarm.tracker.startup.data.DataFolder;
 import dev.fileswarm.tracker.startup.data.ServerCertificate;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param standing whether it is, or was, the tracker's own join link
  * @param uses null if unlimited
  * @param replaces the member whose key it replaces
+ * @param file the name of the tracker's {@code --invitation-file} that it belongs to
  */
 @NullMarked
 public record Invitation(
@@ -29,7 +30,8 @@ public record Invitation(
         boolean ephemeral,
         boolean reusableNames,
         @Nullable String note,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replaces) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replaces,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String file) {
 
     /** The request for a new invitation. A limit of 0 is none. */
     public record Terms(

@@ -13,6 +13,8 @@ import dev.fileswarm.tracker.peer.Presence;
 import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.peer.address.PeerPort;
 import dev.fileswarm.tracker.peer.block.Blocks;
+import dev.fileswarm.tracker.peer.member.InvitationRotation;
+import dev.fileswarm.tracker.peer.member.InvitationRotation.Replacements;
 import dev.fileswarm.tracker.peer.member.Removal;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
@@ -23,6 +25,7 @@ import dev.fileswarm.tracker.shared.Page;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -46,7 +49,6 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "peers", description = "Registration, presence and addresses.")
@@ -62,6 +64,7 @@ class PeerController {
     private final Blocks blocks;
     private final Connectivity connectivity;
     private final Removal removal;
+    private final InvitationRotation rotation;
     private final AuditLog audit;
 
     PeerController(
@@ -72,6 +75,7 @@ class PeerController {
             Blocks blocks,
             Connectivity connectivity,
             Removal removal,
+            InvitationRotation rotation,
             AuditLog audit) {
         this.accounts = accounts;
         this.directory = directory;
@@ -80,6 +84,7 @@ class PeerController {
         this.blocks = blocks;
         this.connectivity = connectivity;
         this.removal = removal;
+        this.rotation = rotation;
         this.audit = audit;
     }
 
@@ -231,19 +236,26 @@ class PeerController {
             operationId = "deregisterPeer",
             summary = "Deregister a name",
             description = "Releases your own name, or any name for an operator, and removes its offers, holdings and "
-                    + "tokens. Can be repeated with the revoked token until the name is registered again.")
+                    + "tokens. Can be repeated with the revoked token until the name is registered again. "
+                    + "For an operator, the invitation that the machine joined by is replaced first.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
+    @ApiResponse(responseCode = "200", description = InvitationRotation.REPLACED)
+    @ApiResponse(responseCode = "204", description = InvitationRotation.NONE_REPLACED, content = @Content)
     @DeleteMapping("/{name}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void deregister(
+    ResponseEntity<Replacements> deregister(
             @PathVariable PeerName name,
+            @Parameter(description = InvitationRotation.KEEP) @RequestParam(defaultValue = "false")
+                    boolean keepInvitation,
             Caller caller,
             @Parameter(hidden = true) @AuthenticationPrincipal OAuth2AuthenticatedPrincipal principal) {
-        if (name.equals(principal.getAttribute(TokenIntrospector.LEFT)) && removal.repeat(name)) return;
+        if (name.equals(principal.getAttribute(TokenIntrospector.LEFT)) && removal.repeat(name))
+            return Replacements.NONE.toResponse();
         if (!caller.operator()) requireOwn(name, caller);
+        Replacements replaced = caller.operator() && !keepInvitation ? rotation.replaceFor(name) : Replacements.NONE;
         boolean wasMember = caller.operator() ? removal.expel(name) : removal.remove(name);
         if (!wasMember) throw Presence.unknown(name);
         audit.record(caller.operator() ? AuditAction.REMOVE : AuditAction.LEAVE, name.value(), null);
+        return replaced.toResponse();
     }
 
     static void requireOwn(PeerName name, Caller caller) {

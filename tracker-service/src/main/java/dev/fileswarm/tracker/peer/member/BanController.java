@@ -4,6 +4,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.member.InvitationRotation.Replacements;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
@@ -11,10 +12,13 @@ import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -32,10 +36,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/bans")
 class BanController {
     private final Bans bans;
+    private final InvitationRotation rotation;
     private final AuditLog audit;
 
-    BanController(Bans bans, AuditLog audit) {
+    BanController(Bans bans, InvitationRotation rotation, AuditLog audit) {
         this.bans = bans;
+        this.rotation = rotation;
         this.audit = audit;
     }
 
@@ -58,14 +64,21 @@ class BanController {
             summary = "Ban a name and its key",
             description = "Revokes the tokens of every name with that key, and blocks their registration and sign-in. "
                     + "Other peers reject them from their next heartbeat. Offers remain until the name is "
-                    + "deregistered.")
+                    + "deregistered. The invitation that the machine joined by is replaced first.")
     @Fails(ErrorCode.NOT_ALLOWED)
+    @ApiResponse(responseCode = "200", description = InvitationRotation.REPLACED)
+    @ApiResponse(responseCode = "204", description = InvitationRotation.NONE_REPLACED, content = @Content)
     @PutMapping("/{name}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void ban(@PathVariable PeerName name, Caller caller) {
+    ResponseEntity<Replacements> ban(
+            @PathVariable PeerName name,
+            @Parameter(description = InvitationRotation.KEEP) @RequestParam(defaultValue = "false")
+                    boolean keepInvitation,
+            Caller caller) {
         Peers.requireOperator(caller);
+        Replacements replaced = keepInvitation ? Replacements.NONE : rotation.replaceFor(name);
         bans.ban(name);
         audit.record(AuditAction.BAN, name.value(), null);
+        return replaced.toResponse();
     }
 
     @Operation(

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer.member;
 
 import dev.fileswarm.tracker.invitation.Invitation;
+import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.PeerDocument;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Presence;
@@ -9,6 +10,7 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.stereotype.Component;
 
@@ -19,12 +21,14 @@ class NameReuse {
     private final List<NameRole> roles;
     private final OutageGrace grace;
     private final Removal removal;
+    private final Invitations invitations;
     private final Clock clock;
 
-    NameReuse(List<NameRole> roles, OutageGrace grace, Removal removal, Clock clock) {
+    NameReuse(List<NameRole> roles, OutageGrace grace, Removal removal, Invitations invitations, Clock clock) {
         this.roles = roles;
         this.grace = grace;
         this.removal = removal;
+        this.invitations = invitations;
         this.clock = clock;
     }
 
@@ -36,7 +40,10 @@ class NameReuse {
             if (role.isHeldBy(member))
                 throw refusal(holder, role.description() + ". Restore its key (join with --key FILE)");
         }
-        if (!invitation.id().equals(holder.enrollment().invitation())) {
+        if (Optional.ofNullable(holder.enrollment().invitation())
+                .flatMap(invitations::find)
+                .filter(invitation::isOfSeries)
+                .isEmpty()) {
             throw refusal(holder, "joined by another invitation. Ask the tracker's operator to remove it");
         }
 

@@ -127,7 +127,7 @@ class MembersTest {
         TestPeer removed = invitation.join("removed");
         invitation.join("left").api().delete("/api/v1/peers/left").is(204);
 
-        operator.delete("/api/v1/peers/removed").is(204);
+        operator.delete("/api/v1/peers/removed?keepInvitation=true").is(204);
 
         assertThat(revokedKeys("removed")).containsExactly(removed.key());
         assertThat(revokedKeys("left")).isEmpty();
@@ -151,7 +151,7 @@ class MembersTest {
         TestInvitation plain = TestInvitation.create(tracker, "uses", 0);
         plain.join("other");
         reusable.join("thief");
-        operator.put("/api/v1/bans/thief").is(204);
+        operator.put("/api/v1/bans/thief?keepInvitation=true").is(204);
         TestPeer owner = reusable.join("owner");
         TestPeer writer = reusable.join("writer");
         TestVersion.of(owner, "site", 1).publish().is(201);
@@ -244,7 +244,7 @@ class MembersTest {
         assertThat(names("/members?q=spot")).isEmpty();
 
         returning.signIn(0, 0).is(201);
-        operator.put("/api/v1/bans/" + stolen.name()).is(204);
+        operator.put("/api/v1/bans/" + stolen.name() + "?keepInvitation=true").is(204);
         assertThat(operator.get("/api/v1/members?q=spot").at("/items/0/subscriptions/0"))
                 .isEqualTo("ann/site:latest");
         invitation.redeem(stolen.named("disguised")).isProblem(403, "banned");

@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
             "  fileswarm admin members --outdated",
             "  fileswarm admin members web-1",
             "  fileswarm admin group add gpu web-1 web-2",
-            "  fileswarm admin ban laptop-7 --revoke",
+            "  fileswarm admin ban laptop-7",
             "  fileswarm admin unban laptop-7",
             "  fileswarm admin remove web-2",
             "  fileswarm admin invite --replace anna",

@@ -1,10 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
-import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.OptionGroup;
-import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.Names;
@@ -15,9 +12,7 @@ import dev.fileswarm.agent.tracker.machine.Invitation;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -84,7 +79,7 @@ final class InviteAction extends AdminAction {
         Invitation.Issued issued = terms.replaces() == null
                 ? operator.client().invite(terms)
                 : inviteSuccessor(operator, terms.replaces(), terms);
-        print(operator, issued, hostAndPort);
+        output().result(printLink(operator, issued, hostAndPort));
     }
 
     private Invitation.Issued inviteSuccessor(Operator operator, PeerName name, Invitation.Terms terms)
@@ -105,36 +100,8 @@ final class InviteAction extends AdminAction {
     private void replaceStanding(Operator operator) throws IOException {
         if (givenOptions().size() > 1)
             throw CommandFailure.usage("the standing invitation has no terms", "use --standing alone, or leave it out");
-        print(operator, operator.client().replaceStandingInvitation(), Optional.empty());
+        output().result(printLink(operator, operator.client().replaceStandingInvitation(), Optional.empty()));
         output().note("the former standing join link no longer works; its machines remain members");
-    }
-
-    private void print(Operator operator, Invitation.Issued issued, Optional<String> hostAndPort) throws IOException {
-        Invitation invitation = issued.invitation();
-        String link = withAddress(
-                issued.link() != null ? issued.link() : operator.tracker().url() + "#." + issued.secret(), hostAndPort);
-        String installLine = issued.installLine() == null ? null : withAddress(issued.installLine(), hostAndPort);
-        output().line(link);
-        output().note("invitation " + invitation.id() + " admits "
-                + (invitation.uses() == null ? "any number of machines" : Count.of(invitation.uses(), "machine"))
-                + " until " + (invitation.expiresAt() == null ? "it is revoked" : Cells.time(invitation.expiresAt()))
-                + "; its link is shown only once");
-        if (installLine != null && !output().isJson() && !invocation().options().quiet) {
-            output().note("to install the agent and join, run this on a new machine:");
-            // A note would be wrapped, which breaks a pasted command.
-            invocation().surroundings().err().println(Printable.of(installLine));
-        }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("link", link);
-        fields.put("installLine", installLine);
-        fields.put("invitation", RecordFields.of(invitation));
-        output().result(fields);
-    }
-
-    private static String withAddress(String text, Optional<String> hostAndPort) {
-        return hostAndPort
-                .map(address -> text.replaceAll("://[^/#]+", "://" + address))
-                .orElse(text);
     }
 
     private Invitation.Terms terms() {

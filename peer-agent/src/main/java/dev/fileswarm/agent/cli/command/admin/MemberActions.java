@@ -86,12 +86,12 @@ final class MemberActions {
                         Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
             }
             Invitation invitation = details.isEmpty() ? null : invitationOf(operator, details.get());
-            operator.client().setBanned(name, true);
+            List<Invitation.Issued> replacements = operator.client().ban(name, keepsInvitation);
             output().done("banned " + name);
             List<String> writes = details.map(Machine.Details::writes).orElse(List.of());
             if (!writes.isEmpty())
                 output().warn("its key is still a writer of " + abbreviated(writes) + "; ask the owner to remove it");
-            reportWaysBack(operator, name, invitation);
+            reportWaysBack(operator, name, invitation, replacements);
         }
     }
 
@@ -104,7 +104,7 @@ final class MemberActions {
         void runAs(Operator operator) throws IOException {
             PeerName name = Names.parse(machine);
             boolean wasBanned = operator.client().bannedNames().contains(name);
-            if (wasBanned) operator.client().setBanned(name, false);
+            if (wasBanned) operator.client().unban(name);
             else operator.require(name);
             output().done(wasBanned ? "lifted the ban of " + name : name + " was not banned");
             output().result(Map.of("name", name, "wasBanned", wasBanned));
@@ -131,9 +131,9 @@ final class MemberActions {
                                         "; restore it from its saved key (join with --key FILE); give it a new key (admin invite --replace); or add --force"));
             }
             Invitation invitation = invitationOf(operator, details);
-            operator.tracker().deregister(name);
+            List<Invitation.Issued> replacements = operator.client().remove(name, keepsInvitation);
             output().done("removed " + name + (details.member().banned() ? "; its name and key stay banned" : ""));
-            reportWaysBack(operator, name, invitation);
+            reportWaysBack(operator, name, invitation, replacements);
         }
     }
 
@@ -141,12 +141,20 @@ final class MemberActions {
         @Parameters(paramLabel = "NAME", description = "The machine's name.")
         String machine = "";
 
-        @Option(names = "--revoke", description = "Also revoke the machine's invitation.")
+        @Option(names = "--revoke", description = "Revoke the machine's invitation instead of replacing it.")
         boolean revoke;
+
+        @Option(
+                names = "--keep-invitation",
+                description = "Leave the machine's invitation usable instead of replacing it.")
+        boolean keepsInvitation;
 
         /** Revoking comes before the ban or removal, so that the machine cannot join again in between. */
         @Nullable
         Invitation invitationOf(Operator operator, Machine.Details details) throws IOException {
+            if (revoke && keepsInvitation)
+                throw CommandFailure.usage(
+                        "--revoke cannot be combined with --keep-invitation", "leave one of them out");
             Invitation invitation = details.invitation();
             if (invitation == null || !revoke) return invitation;
             Invitation revoked = operator.client().revoke(invitation.id());
@@ -157,7 +165,19 @@ final class MemberActions {
             return revoked;
         }
 
-        void reportWaysBack(Operator operator, PeerName name, @Nullable Invitation invitation) throws IOException {
+        void reportWaysBack(
+                Operator operator, PeerName name, @Nullable Invitation invitation, List<Invitation.Issued> replacements)
+                throws IOException {
+            // The links come first, because the tracker shows them only once and a later call may fail.
+            List<Map<String, @Nullable Object>> links = new ArrayList<>();
+            for (Invitation.Issued issued : replacements) {
+                output().note("the join link that " + name
+                        + " had no longer works; other members stay, and new machines need this one:");
+                links.add(printLink(operator, issued, Optional.empty()));
+                if (issued.invitation().file() != null)
+                    output().warn("no machine can join with the file "
+                            + issued.invitation().file() + " until you put the part after the link's last dot into it");
+            }
             boolean canRejoin = operator.tracker().info().open();
             if (canRejoin) output().warn("this tracker is open, so the machine can join again without an invitation");
             List<String> others = List.of();
@@ -166,10 +186,14 @@ final class MemberActions {
                         .map(Machine::name)
                         .filter(other -> !other.equalsIgnoreCase(name.value()))
                         .toList();
-                if (invitation.isUsable()) {
+                if (invitation.isUsable() && !keepsInvitation && replacements.isEmpty())
+                    output().warn(Advice.of(
+                                    "its invitation was replaced, but the new link did not arrive; make another: ")
+                            .command("admin invite" + (invitation.standing() ? " --standing" : "")));
+                if (invitation.isUsable() && keepsInvitation) {
                     canRejoin = true;
                     output().warn(Advice.of(
-                                    "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: ")
+                                    "its invitation is still usable, so a machine that has the link can join again; to prevent that: ")
                             .command("admin revoke " + invitation.id()));
                 }
                 if (!others.isEmpty())
@@ -180,6 +204,7 @@ final class MemberActions {
             fields.put("canRejoin", canRejoin);
             fields.put("invitation", invitation == null ? null : invitation.id());
             fields.put("alsoJoined", others);
+            fields.put("replacements", links);
             output().result(fields);
         }
     }

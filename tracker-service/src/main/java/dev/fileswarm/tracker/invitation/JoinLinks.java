@@ -1,7 +1,8 @@
-package dev.fileswarm.tracker.admin;
+package dev.fileswarm.tracker.invitation;
 
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.install.InstallLine;
+import java.time.Clock;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,11 @@ public class JoinLinks {
     private record Address(String url, @Nullable String fingerprint) {}
 
     private final AgentArchives archives;
+    private final Clock clock;
     private volatile Optional<Address> address = Optional.empty();
 
-    JoinLinks(AgentArchives archives) {
+    JoinLinks(AgentArchives archives, Clock clock) {
+        this.clock = clock;
         this.archives = archives;
     }
 
@@ -28,12 +31,20 @@ public class JoinLinks {
         address = Optional.of(new Address(url, fingerprint));
     }
 
-    Optional<String> link(String secret) {
+    public IssuedInvitation issue(Invitation invitation, String secret) {
+        return new IssuedInvitation(
+                InvitationView.of(invitation, clock.instant()),
+                secret,
+                link(secret).orElse(null),
+                invitation.terms().replaces() == null ? installLine(secret).orElse(null) : null);
+    }
+
+    private Optional<String> link(String secret) {
         return address.map(
                 known -> known.url() + "#" + Objects.requireNonNullElse(known.fingerprint(), "") + "." + secret);
     }
 
-    Optional<String> installLine(String secret) {
+    private Optional<String> installLine(String secret) {
         return address.filter(_ -> archives.isAvailable())
                 .map(known -> InstallLine.of(known.url(), known.fingerprint(), secret));
     }

@@ -1,10 +1,8 @@
-package dev.fileswarm.tracker.admin;
+package dev.fileswarm.tracker.invitation;
 
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.tracker.invitation.Invitation;
-import dev.fileswarm.tracker.invitation.Terms;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** An invitation, without its secret. */
 @Schema(name = "Invitation")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record InvitationView(
+public record InvitationView(
         @Schema(requiredMode = REQUIRED) String id,
         @Schema(requiredMode = REQUIRED) Invitation.State state,
 
@@ -35,9 +33,12 @@ record InvitationView(
         @Nullable String note,
 
         @Schema(description = "The member whose key it replaces.") @Nullable
-        String replaces) {
+        String replaces,
 
-    static InvitationView of(Invitation invitation, Instant now) {
+        @Schema(description = "The name of the tracker's `--invitation-file` that it belongs to.") @Nullable
+        String file) {
+
+    public static InvitationView of(Invitation invitation, Instant now) {
         Terms terms = invitation.terms();
         return new InvitationView(
                 invitation.id(),
@@ -53,6 +54,7 @@ record InvitationView(
                 terms.ephemeral(),
                 terms.reusableNames(),
                 terms.note(),
-                terms.replaces() == null ? null : terms.replaces().name());
+                terms.replaces() == null ? null : terms.replaces().name(),
+                invitation.file());
     }
 }
