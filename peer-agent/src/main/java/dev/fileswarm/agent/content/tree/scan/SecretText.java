@@ -4,6 +4,9 @@ import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Finds private keys and access tokens in a file's bytes. Secrets are ASCII, so the bytes are searched as they are.
  *
- * <p>Each token has a long word, and a key's header is a long run of capitals, spaces and dashes. One pass skips from each such run to the
- * next. Only a run with a known prefix is matched against the formats.
+ * <p>Each token has a long word, and a key's header begins with dashes. One pass finds both, eight bytes at a time and almost without
+ * branches. Only a word with a known prefix is matched against the formats.
  */
 @NullMarked
 final class SecretText {
@@ -44,7 +47,7 @@ final class SecretText {
     /** How far a format may look from the start of a token. A window has so much of both its neighbours. */
     private static final int CONTEXT_BYTES = 1 << 10;
 
-    private static final int MIN_RUN = 20;
+    private static final int MAX_LOOKBEHIND = 20;
 
     /** How far a token may start from its long word, as after the {@code n} of an escaped line break, or before a dot. */
     private static final int MAX_SHIFT = 4;
@@ -100,26 +103,20 @@ final class SecretText {
      * {@code XXXX} in place of the key.
      */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
-            "[A-Z -]*BEGIN [A-Z ]*PRIVATE KEY(?: BLOCK)?-----(?=[ \\t]*$|(?:\\\\r)?\\\\n\\w)(?![\\s>#*\\\\\\w]{0,40}(?:\\.\\.\\.|XXXX))"
+            "-BEGIN [A-Z ]*PRIVATE KEY(?: BLOCK)?-----(?=[ \\t]*$|(?:\\\\r)?\\\\n\\w)(?![\\s>#*\\\\\\w]{0,40}(?:\\.\\.\\.|XXXX))"
                     + "|(?<![ -~])PuTTY-User-Key-File-\\d",
             Pattern.MULTILINE);
 
     private static final byte[] BACKUP = TrackerFile.BACKUP_MAGIC.getBytes(StandardCharsets.US_ASCII);
 
-    private static final int WORD = 1;
-    private static final int HEADER = 2;
-
-    /** The kinds of run that each byte can be in. */
-    private static final byte[] RUNS = new byte[256];
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final int STEP_BYTES = 32;
 
     /** By the hash of a prefix's first four bytes, or three if the third is a sign. */
     private static final BitSet PREFIXES = new BitSet();
 
     static {
-        for (char c = 0; c < 128; c++) {
-            if (Character.isLetterOrDigit(c) || c == '_' || c == '-') RUNS[c] |= WORD;
-            if (Character.isUpperCase(c) || c == ' ' || c == '-') RUNS[c] |= HEADER;
-        }
         for (String[] format : FORMATS) {
             for (String prefix : format[1].split(",", -1))
                 PREFIXES.set(hashOf(prefix.getBytes(StandardCharsets.US_ASCII), 0));
@@ -181,31 +178,54 @@ final class SecretText {
         return searchRuns(narrow, narrow.length, 0, narrow.length);
     }
 
-    /** Judges the runs that start in a range. {@code transfer.args} names this method, so that it is compiled early. */
+    /** Judges the words of at least 20 bytes that start in a range. {@code transfer.args} names this method, so that it is compiled early. */
     private static Evidence searchRuns(byte[] bytes, int length, int from, int to) {
         Evidence found = Evidence.NONE;
-        for (int last = from + MIN_RUN - 1, limit = Math.min(length, to + MIN_RUN - 1); last < limit; ) {
-            int start = last - MIN_RUN + 1;
-            int kind = bytes[last] == ' ' && bytes[last - 1] == ' ' ? 0 : WORD | HEADER; // skips indentation
-            int at = last;
-            while (at >= start && (kind &= RUNS[bytes[at] & 0xff]) != 0) at--;
-            if (kind == 0) {
-                last = at + MIN_RUN;
-                continue;
+        long word = 0; // a bit for each of the 64 bytes up to the end of the step, set if a word can have that byte
+        for (int step = Math.max(0, from - STEP_BYTES); step < to + 2 * STEP_BYTES; step += STEP_BYTES) {
+            long dashPairs = 0;
+            for (int offset = 0; offset < STEP_BYTES; offset += Long.BYTES) {
+                long eight = longAt(bytes, length, step + offset);
+                long ascii = eight & (ONES * 0x7f);
+                long highBits = ~eight & (ONES * 0x80);
+                long dashes = within(ascii, '-', '-') & highBits;
+                long others =
+                        within(ascii | (ONES * 0x20), 'a', 'z') | within(ascii, '0', '9') | within(ascii, '_', '_');
+                dashPairs |= dashes & (dashes << 8);
+                word = (word >>> 8) | ((((others & highBits) | dashes) * 0x0002040810204081L) & (0xffL << 56));
             }
-            kind = Integer.lowestOneBit(kind);
-            while (last < length && (RUNS[bytes[last] & 0xff] & kind) != 0) last++;
-            if (kind == WORD && isToken(bytes, length, start, last)) return Evidence.TOKEN;
-            if (isKey(bytes, length, start, last, kind)) found = Evidence.KEY;
-            if (kind == WORD) continue;
-            while (bytes[last - 1] != ' ') last--; // a token may begin with capitals
-            last += MIN_RUN - 1;
+            if (dashPairs != 0 && hasHeader(bytes, length, step)) found = Evidence.KEY;
+            long four = word & (word >>> 1) & (word >>> 2) & (word >>> 3);
+            long twenty = four & (four >>> 4) & (four >>> 8) & (four >>> 12) & (four >>> 16);
+            for (long starts = twenty & ~(word << 1) & 0x1fffffffeL; starts != 0; starts &= starts - 1) {
+                int bit = Long.numberOfTrailingZeros(starts);
+                int start = step - STEP_BYTES + bit;
+                if (start < from || start >= to) continue;
+                if (isToken(bytes, length, start, Long.numberOfTrailingZeros(~(word >>> bit)))) return Evidence.TOKEN;
+                if (bytes[start + 1] == 'u'
+                        && bytes[start + 2] == 'T'
+                        && matcherAt(PRIVATE_KEY, bytes, length, start).lookingAt()) found = Evidence.KEY;
+            }
         }
         return found;
     }
 
-    private static boolean isToken(byte[] bytes, int length, int start, int end) {
-        if (end - start == JoinSecret.LENGTH && JoinSecret.isWhole(textOf(bytes, start, end))) return true;
+    /** Zeros follow the last byte. */
+    private static long longAt(byte[] bytes, int length, int at) {
+        if (at <= length - Long.BYTES) return (long) LONGS.get(bytes, at);
+        long eight = 0;
+        for (int last = length - 1; last >= at; last--) eight = (eight << 8) | (bytes[last] & 0xff);
+        return eight;
+    }
+
+    /** Sets the high bit of each byte that lies in a range. The other bits mean nothing. */
+    private static long within(long ascii, char first, char last) {
+        return (ascii + ONES * (0x80 - first)) & ~(ascii + ONES * (0x7f - last));
+    }
+
+    /** @param wordBytes exact up to {@link #STEP_BYTES} */
+    private static boolean isToken(byte[] bytes, int length, int start, int wordBytes) {
+        if (wordBytes == JoinSecret.LENGTH && JoinSecret.isWhole(textOf(bytes, start, start + wordBytes))) return true;
         int shift = start > 0 && ".\\[;".indexOf(bytes[start - 1]) >= 0 ? MAX_SHIFT : 0;
         for (int at = Math.max(0, start - shift); at <= start + shift; at++) {
             if (!PREFIXES.get(hashOf(bytes, at))) continue;
@@ -215,14 +235,18 @@ final class SecretText {
         return false;
     }
 
-    private static boolean isKey(byte[] bytes, int length, int start, int end, int kind) {
-        boolean isLikely = kind == WORD && bytes[start] == 'P' && bytes[start + 2] == 'T';
-        for (int at = start + 1; kind == HEADER && at < end; at++) isLikely |= bytes[at] == 'K' && bytes[at - 1] == ' ';
-        return isLikely && matcherAt(PRIVATE_KEY, bytes, length, start).lookingAt();
+    /** The five dashes of a header may reach into the next step. */
+    private static boolean hasHeader(byte[] bytes, int length, int step) {
+        for (int at = step; at < Math.min(length - 1, step + STEP_BYTES + 5); at++) {
+            if (bytes[at + 1] == 'B'
+                    && bytes[at] == '-'
+                    && matcherAt(PRIVATE_KEY, bytes, length, at).lookingAt()) return true;
+        }
+        return false;
     }
 
     private static Matcher matcherAt(Pattern pattern, byte[] bytes, int length, int at) {
-        int before = Math.min(at, MIN_RUN);
+        int before = Math.min(at, MAX_LOOKBEHIND);
         String text = textOf(bytes, at - before, Math.min(length, at + CONTEXT_BYTES));
         return pattern.matcher(text).useTransparentBounds(true).region(before, text.length());
     }

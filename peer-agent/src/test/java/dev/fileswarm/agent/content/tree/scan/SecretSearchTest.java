@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,20 @@ class SecretSearchTest extends ScanFixture {
         };
 
         assertThat(foundAmong(forms)).containsExactlyInAnyOrder(forms);
+    }
+
+    @Test
+    void a_secret_is_found_at_every_alignment_and_at_the_very_end() {
+        String link = JoinSecret.withCheck(fill("<a24>"));
+        for (String form : List.of("AKIA<c15>7", link, "-----BEGIN PRIVATE KEY-----", "PuTTY-User-Key-File-3")) {
+            for (int offset = 0; offset < 100; offset++) {
+                byte[] bytes = ("\u00e1".repeat(offset) + fill(form) + "x").getBytes(StandardCharsets.ISO_8859_1);
+
+                assertThat(SecretText.in(bytes, bytes.length - 1))
+                        .as("%s at %d", form, offset)
+                        .isNotEqualTo(SecretText.Evidence.NONE);
+            }
+        }
     }
 
     @Test
