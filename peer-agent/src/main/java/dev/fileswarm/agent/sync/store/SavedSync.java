@@ -37,7 +37,7 @@ public final class SavedSync {
         return Objects.requireNonNull(current.get());
     }
 
-    /** Creates the folder for the sync's table and caches. */
+    /** Creates the folder for the sync's table and checkpoints. */
     public Path home() throws IOException {
         return store.folderOf(get());
     }

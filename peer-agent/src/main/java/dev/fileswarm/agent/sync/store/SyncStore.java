@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** The records of a home's syncs, one for each tag. Beside each lies a folder of the same name, for its table and its caches. */
+/** The records of a home's syncs, one for each tag. Beside each lies a folder of the same name, for its table and its checkpoints. */
 @NullMarked
 public final class SyncStore {
     private final Path folder;
@@ -45,7 +45,7 @@ public final class SyncStore {
         records.write(nameOf(record), record);
     }
 
-    /** Creates the folder. It is private, since the cache has the user's files. */
+    /** Creates the folder. It is private, since the table has the user's paths. */
     public Path folderOf(SyncRecord record) throws IOException {
         Path own = folder.resolve(nameOf(record));
         PrivateFiles.createFolder(own);

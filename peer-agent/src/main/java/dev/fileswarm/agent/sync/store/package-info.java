@@ -1,4 +1,4 @@
-/** What the home stores of a sync: its record, its table and its cache. docs/internals/sync.md has the formats. */
+/** What the home stores of a sync: its record and its table. docs/internals/sync.md has the formats. */
 @NullMarked
 package dev.fileswarm.agent.sync.store;
 
