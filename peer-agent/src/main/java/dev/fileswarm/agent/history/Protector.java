@@ -76,7 +76,7 @@ public final class Protector implements AutoCloseable {
         OVERWRITTEN
     }
 
-    /** @param source null if an original should stay, but cannot be made */
+    /** A file that should have an original. Without a source, an original can stay, but cannot be made. */
     public record Wanted(OriginalStore.Key key, Need need, OriginalStore.@Nullable Source source) {}
 
     /** A folder whose files its user may overwrite. */
@@ -162,8 +162,8 @@ public final class Protector implements AutoCloseable {
         isDue |= originals.giveWay(0);
         boolean isBusy = isBusy();
         isDue |= lacksRoom && clock.nanos() - nextRoundNanos > ROUTINE_NANOS;
-        if (!isDue || (isBusy && ++busyTicks < MAX_BUSY_TICKS) || clock.nanos() - nextRoundNanos < 0) return;
-        busyTicks = 0;
+        busyTicks = isBusy ? busyTicks + 1 : 0;
+        if (!isDue || (isBusy && busyTicks < MAX_BUSY_TICKS) || clock.nanos() - nextRoundNanos < 0) return;
         isDue = false;
         copyMissing(choose(list()));
     }

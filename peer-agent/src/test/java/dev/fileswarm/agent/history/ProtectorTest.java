@@ -195,6 +195,17 @@ class ProtectorTest {
     }
 
     @Test
+    void a_folder_that_keeps_changing_waits_only_once() throws Exception {
+        for (int tick = 0; tick < 20; tick++) {
+            revision++;
+            protector.tick();
+        }
+        add("notes", 1, Need.ONLY_HERE);
+
+        assertThat(keptAfter(1)).containsExactly("notes");
+    }
+
+    @Test
     void a_transfer_delays_the_copies_for_a_while_and_then_makes_them_pause() throws Exception {
         for (String name : List.of("a", "b", "c")) add(name, 1, Need.ONLY_HERE);
         AtomicLong bytes = new AtomicLong();

@@ -60,11 +60,12 @@ public final class HomeMeter {
         if (startNanos - nextWalkNanos >= 0) {
             Map<String, Long> kinds = new HashMap<>();
             add(home, "other", kinds, new HashSet<>());
-            last = new LinkedHashMap<>();
+            Map<String, Long> sorted = new LinkedHashMap<>();
             kinds.entrySet().stream()
                     .filter(kind -> kind.getValue() > 0)
                     .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                    .forEachOrdered(kind -> last.put(kind.getKey(), kind.getValue()));
+                    .forEachOrdered(kind -> sorted.put(kind.getKey(), kind.getValue()));
+            last = sorted;
             long costNanos = System.nanoTime() - startNanos;
             if (costNanos > MAX_REPEATED_NANOS) nextWalkNanos = startNanos + 50 * costNanos;
         }

@@ -70,7 +70,7 @@ public final class FileReads implements AutoCloseable {
 
     /** Gets each file that may be published, before its result is told. Many threads call it. */
     public interface Keeper {
-        /** @param isNew whether the path is not synced yet */
+        /** Keeps an original if that is quick. A file is new if its path is not synced yet. */
         void keep(ContentId content, OriginalStore.Source source, FileBytes bytes, boolean isNew);
     }
 
