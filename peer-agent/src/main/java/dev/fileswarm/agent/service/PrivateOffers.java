@@ -60,9 +60,29 @@ public record PrivateOffers(AgentService agent) {
     public record Result(
             PushReport push, OfferNotice notice, List<String> readers, List<String> notified, boolean isPublic) {}
 
-    /** Reviews files and folders before the first is shared, and before a name is taken. */
-    public static void review(List<Path> paths, List<String> allowed)
+    /** Reviews the files of an offer before the first is shared, and before a name is taken. */
+    public void review(List<Path> files, List<String> allowed)
             throws AgentException, IOException, InterruptedException {
+        List<Finding> findings = findingsIn(files, allowed);
+        Review offered = new Review(allowed);
+        for (Path file : files) {
+            Path real = RealPaths.of(file);
+            if (isOfferedToAll(real))
+                offered.add(
+                        Finding.Kind.PUBLIC,
+                        Printable.escaped(real.toString()) + " is offered to every machine",
+                        Advice.of("end that first: ").command("withdraw " + ShellWord.of(real)));
+            if (isInPushedFolder(real))
+                preview(real, allowed).stream()
+                        .filter(finding -> finding.kind() == Finding.Kind.PUBLIC)
+                        .forEach(findings::add);
+        }
+        findings.addAll(offered.findings());
+        Review.enforce("shared", findings);
+    }
+
+    private static List<Finding> findingsIn(List<Path> paths, List<String> allowed)
+            throws IOException, InterruptedException {
         List<Finding> findings = new ArrayList<>();
         for (Path path : paths) {
             Path real = RealPaths.of(path);
@@ -76,11 +96,11 @@ public record PrivateOffers(AgentService agent) {
             }
             findings.addAll(review.findings());
         }
-        Review.enforce("shared", findings);
+        return findings;
     }
 
     /**
-     * Offers one file. The listener gets a warning for each reader that was not notified.
+     * Offers one file that has passed the {@link #review}. The listener gets a warning for each reader that was not notified.
      *
      * @param path absolute
      * @param readers {@code NAME} or {@code @GROUP}; at least one
@@ -100,9 +120,6 @@ public record PrivateOffers(AgentService agent) {
                     new AgentEvent.Note("readers save " + Printable.escaped(fileName) + " as " + notice.fileName()));
         Consumer<String> warnings = text -> listener.on(new AgentEvent.Warning(text));
         boolean isOffered = isOfferedToAll(file);
-        if (isOffered)
-            warnings.accept(Printable.escaped(file.toString())
-                    + " is still offered to every machine too; withdraw it, and repeat this offer");
         List<String> names =
                 list.readers().stream().map(ReaderList.Reader::name).toList();
         return new Result(
@@ -114,25 +131,35 @@ public record PrivateOffers(AgentService agent) {
             throws AgentException, IOException, InterruptedException {
         List<String> self = List.of(agent.status().name());
         Path real = Files.isDirectory(path) ? RealPaths.of(path) : requireFile(path, self);
-        if (!isSharedForLinks(real)) reviewForLinks(real, self, allowed);
+        if (!isSharedForLinks(real)) reviewForLinks(real, allowed);
         push(real, findOrCreateArtifact(real, self), allowed, listener);
     }
 
-    /** Only a preview knows what other pushes have left out. It hashes the files, so it runs only if there are such pushes. */
-    private void reviewForLinks(Path real, List<String> readers, List<String> allowed)
+    /** A link does not promise that its files are private. */
+    private void reviewForLinks(Path real, List<String> allowed)
             throws AgentException, IOException, InterruptedException {
-        if (agent.trees().folders().stream().noneMatch(folder -> folder.isPushedAround(real))) {
-            review(List.of(real), allowed);
-            return;
-        }
+        List<Finding> findings = isInPushedFolder(real) ? preview(real, allowed) : findingsIn(List.of(real), allowed);
+        Review.enforce(
+                "shared",
+                findings.stream()
+                        .filter(found -> found.kind() != Finding.Kind.PUBLIC)
+                        .toList());
+    }
+
+    private boolean isInPushedFolder(Path real) throws AgentException, IOException, InterruptedException {
+        return agent.trees().folders().stream().anyMatch(folder -> folder.isPushedAround(real));
+    }
+
+    /** Only a preview knows what other pushes have left out. It hashes the files, so call it only if there are such pushes. */
+    private List<Finding> preview(Path real, List<String> allowed)
+            throws AgentException, IOException, InterruptedException {
 
         PushRequest request = PushRequest.of(
                         real, PushTarget.parse(UUID.randomUUID().toString()))
-                .readers(readers)
+                .readers(List.of(agent.status().name()))
                 .allowed(allowed)
                 .build();
-        Review.enforce(
-                "shared", agent.trees().previewPush(request, _ -> {}, _ -> {}).findings());
+        return agent.trees().previewPush(request, _ -> {}, _ -> {}).findings();
     }
 
     public boolean isSharedForLinks(Path path) throws AgentException, IOException, InterruptedException {

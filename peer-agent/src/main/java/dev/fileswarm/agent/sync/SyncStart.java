@@ -313,6 +313,18 @@ final class SyncStart {
                                     .command("readers " + ShellWord.of(sync.artifact()) + " add "
                                             + (members.isEmpty() ? owner : members.getFirst()))
                             : Advice.of("ask " + owner + " to make it private first"));
+        int subscribers = !beginsToSend
+                ? 0
+                : TrackerProblems.explaining(() -> parts.tracker()
+                                .rollouts()
+                                .rollout(owner, sync.artifact().name(), new Reference.Tag(sync.tag())))
+                        .subscribers();
+        if (subscribers > 0)
+            review.add(
+                    Kind.SUBSCRIBERS,
+                    "each later edit would go live on the " + Count.of(subscribers, "subscriber") + " of "
+                            + sync.target() + " at once, without a canary",
+                    Advice.of("sync the folder under another name, and push the states that are ready"));
         review.enforce("synced");
     }
 

@@ -204,7 +204,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     parts.tracker().artifacts(),
                     parts.linkSubjects(),
                     settings.privateArtifacts(),
-                    settings.released() ? TagReading.RELEASED : TagReading.NEWEST);
+                    TagReading.of(settings.released()));
             ArtifactReader artifacts =
                     new ArtifactReader(served, reader, parts.indexes(), parts.trees(), parts.history(), parts.links());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());

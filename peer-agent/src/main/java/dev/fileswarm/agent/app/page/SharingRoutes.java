@@ -184,11 +184,11 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                         .toList());
     }
 
-    /** Like {@code rm}, it also erases what this machine's history has of it. */
+    /** Like {@code rm}, it leaves this machine's history alone. */
     private void remove(Removal removal) throws AgentException, IOException, InterruptedException {
         Reference reference =
                 UserInput.reference(removal.artifact() + (removal.version() == null ? "" : ":v" + removal.version()));
-        agent.history().forget(agent.trees().remove(reference, /* untag= */ false));
+        agent.trees().endLinks(agent.trees().remove(reference, /* untag= */ false));
     }
 
     private List<Served> served() throws AgentException, IOException {
@@ -232,12 +232,13 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                         path + " is a folder", "select files, or name its readers under \"Push a folder\"");
         }
         List<String> allowed = allowed(offer.accepted());
-        PrivateOffers.review(
-                offer.paths().stream()
-                        .map(Path::of)
-                        .filter(Files::isRegularFile)
-                        .toList(),
-                allowed);
+        new PrivateOffers(agent)
+                .review(
+                        offer.paths().stream()
+                                .map(Path::of)
+                                .filter(Files::isRegularFile)
+                                .toList(),
+                        allowed);
         List<OfferedPrivately> offered = new ArrayList<>();
         for (String path : offer.paths()) {
             try {

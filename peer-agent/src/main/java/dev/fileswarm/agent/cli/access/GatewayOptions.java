@@ -101,7 +101,9 @@ public final class GatewayOptions {
                     "Serve this private artifact to clients with the token, which is then needed on loopback too (repeatable).")
     List<String> privateArtifacts = new ArrayList<>();
 
-    @Option(names = "--released", description = "For a tag, serve the last good version until a new one is released.")
+    @Option(
+            names = "--released",
+            description = "For a tag, serve only a released version, even if the tag has no subscribers.")
     boolean released;
 
     /** Returns the gateway that the settings ask every agent of the home to run; empty unless they give its port. */

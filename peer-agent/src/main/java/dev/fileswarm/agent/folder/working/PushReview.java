@@ -90,6 +90,12 @@ public final class PushReview {
             findMisspeltIgnoreLines();
             if (isPrivate && (current == null || !request.readers().isEmpty() || scan.isSingleFile()))
                 publicAlready = disclosure.ofPublicFiles();
+            // The answer holds for the later versions. The later edits of a sync are private in any case.
+            if (current == null && !isSync && !request.readers().isEmpty())
+                publicAlready.ifPresent(text -> review.add(
+                        Kind.PUBLIC,
+                        text,
+                        Advice.of("first make that artifact private, or push it without these files")));
             if (current == null && request.has(Flag.DEFAULT_NAME))
                 comparison
                         .ofForgottenName()

@@ -20,8 +20,10 @@ public record Finding(Kind kind, String text, String remedy, String option) {
         RESTRICTED(ErrorCode.UNSAFE_PUSH),
         /** Files of a private artifact or repository would get other readers. */
         PRIVATE(ErrorCode.PRIVATE_FILES),
-        /** A sync names its members, but every machine can read its artifact. */
+        /** Every machine could read a sync's edits, or files that are meant for chosen readers. */
         PUBLIC(ErrorCode.UNSAFE_PUSH),
+        /** Each edit in a sync would go live on subscribers. */
+        SUBSCRIBERS(ErrorCode.UNSAFE_PUSH),
         /** An earlier push has left the files out. */
         EXCLUDED(ErrorCode.UNSAFE_PUSH),
         /** A {@code .gitignore} lists the files, and the user has not said whether that counts. */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  fileswarm gateway",
-            "  fileswarm gateway --released --bind 0.0.0.0 --cache-size 200GiB",
+            "  fileswarm gateway --bind 0.0.0.0 --cache-size 200GiB",
             "  fileswarm gateway --mirror 'hf://Qwen/*' --cache-size 500GiB",
             "  fileswarm gateway --trust anna",
             "  fileswarm gateway --print-token"

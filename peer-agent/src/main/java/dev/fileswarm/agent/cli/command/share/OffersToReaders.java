@@ -35,7 +35,7 @@ record OffersToReaders(Invocation invocation, List<String> readers, List<String>
         FailuresAmongMany failures = new FailuresAmongMany(invocation);
         PrivateOffers offers = new PrivateOffers(invocation.agent().start(limits));
         List<String> answered = new Confirmation(invocation).reviewed("Offer anyway?", allowed, words -> {
-            PrivateOffers.review(
+            offers.review(
                     paths.stream().map(Path::of).filter(Files::isRegularFile).toList(), words);
             return words;
         });

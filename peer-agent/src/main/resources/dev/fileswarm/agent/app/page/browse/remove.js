@@ -21,10 +21,13 @@ export function RemoveButton({ version, versions, tags, refresh }) {
     /** @type {string[]} */
     const subscribers = await post('subscribers', artifact);
     const affected = subscribers.length > 0 ? `If it is removed altogether, its subscribers get no further versions: ${abridge(subscribers)}.` : '';
+    /** @type {string[]} */
+    const lastCopies = await post('withdrawals/last-copies', { paths: [artifact] });
+    const lost = lastCopies.length > 0 ? `This machine has the only known copy of ${abridge(lastCopies)}.` : '';
     const answer = await chooseAction({
       title: `Remove ${artifact}?`,
-      text: `It has ${count(versions.length, 'version')}. What you remove is deleted from the tracker, and from this machine's kept copies and history.
-        This cannot be undone. Pushed and downloaded files stay where they are. ${affected}`,
+      text: `It has ${count(versions.length, 'version')}. What you remove is deleted from the tracker, and from this machine's kept copies. ${lost}
+        This cannot be undone. Pushed and downloaded files stay where they are, and so does this machine's history of them. ${affected}`,
       action: versions.length > 1 ? 'Remove all' : 'Remove',
       alternative: isRemovableAlone ? `Remove only v${number}` : undefined,
       danger: true,

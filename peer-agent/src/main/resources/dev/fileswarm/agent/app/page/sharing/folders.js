@@ -79,7 +79,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
         empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}
       />
     <//>
-    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${close} />`}
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${(/** @type {WorkingCopy} */ chosen) => setDialog({ type: UpdateDialog, copy: chosen })} onClose=${close} />`}
   `;
 }
 

@@ -14,7 +14,7 @@ import { GitignoreDialog, TaskDialog } from '/page/sharing/task.js';
 /** @import { PushOptions, Tag, Version, WorkingCopy } from '/page/agent/types.js' */
 
 /**
- * @typedef {{onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} Props `onUpdate` replaces the dialog with that of an update
+ * @typedef {{onUpdate: (copy: WorkingCopy & {wanted?: number}) => void, onClose: () => void}} Props `onUpdate` replaces the dialog with that of an update
  * @typedef {{path: string, name: string, own?: WorkingCopy}} Source `name` is the proposed one
  */
 
@@ -125,8 +125,9 @@ export function PushTask(props) {
 export function UpdateButton({ copy, onUpdate }) {
   /** @type {Tag[] | undefined} */
   const tags = usePoll((signal) => post('artifact', copy.artifact, { signal }), Infinity).data?.tags;
-  const isBehind = tags?.some((tag) => tag.name === copy.tag && copy.parts.some((part) => part.version < tag.version));
-  return isBehind && html`<button type="button" class="primary" onClick=${() => onUpdate(copy)}>Update</button>`;
+  const newer = tags?.find((tag) => tag.name === copy.tag && copy.parts.some((part) => part.version < tag.version));
+  // A push builds on the tag's own version, even if that is not released.
+  return newer && html`<button type="button" class="primary" onClick=${() => onUpdate({ ...copy, wanted: newer.version })}>Update</button>`;
 }
 
 /**

@@ -53,10 +53,10 @@ export function PushAgainDialog({ copy, onUpdate, onClose }) {
   return html`<${TaskDialog} ...${task} route="pushes/preview" request=${request} outcome=${outcome} next=${next} />`;
 }
 
-/** @param {{copy: WorkingCopy, onClose: () => void}} props */
+/** @param {{copy: WorkingCopy & {wanted?: number}, onClose: () => void}} props `wanted` is a version to take instead of the released one */
 export function UpdateDialog({ copy, onClose }) {
   const [consent, setConsent] = useState(/** @type {?{version: number, keepBoth: boolean}} */ (null));
-  const request = { path: copy.path, artifact: copy.artifact };
+  const request = { path: copy.path, artifact: copy.artifact, version: copy.wanted };
   const task = { title: `Update ${targetOf(copy)}`, onClose };
   if (consent) {
     const previewAgain = { 'file-exists': () => setConsent(null) }; // a file was edited after the preview

@@ -107,6 +107,6 @@ export function WatchProblem({ watch }) {
     <//>`}
     ${polling && html`<${Notice} title=${`${targetOf(watch)} is scanned at intervals`}><p class="wrap">${polling}</p><//>`}
     ${isAccepting && html`<${SyncTask} title="Send your edits" request=${{ path, name: targetOf(watch), writers: [], readers: [] }} onClose=${() => setAccepting(false)} />`}
-    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${() => setDialog(null)} />`}
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${(/** @type {WorkingCopy} */ chosen) => setDialog({ type: UpdateDialog, copy: chosen })} onClose=${() => setDialog(null)} />`}
   `;
 }

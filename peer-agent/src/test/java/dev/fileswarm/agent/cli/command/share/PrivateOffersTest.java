@@ -49,8 +49,8 @@ class PrivateOffersTest {
         return Files.writeString(file, text);
     }
 
-    private CommandLineRunner.Ran offer(String file, String readers) {
-        var ran = anna.run("offer", file, "--readers", readers);
+    private CommandLineRunner.Ran offer(String file, String readers, String... options) {
+        var ran = TwoWritersFixture.run(anna, options, "offer", file, "--readers", readers);
         assertThat(ran.status()).as(ran.err()).isZero();
         return ran;
     }
@@ -110,15 +110,15 @@ class PrivateOffersTest {
         write("plan", "plan");
         succeed(anna, "offer", "plan");
         succeed(anna, "push", "plan");
-        succeed(anna, "push", "plan", "plan-2", "--readers", "ben");
+        succeed(anna, "push", "plan", "plan-2", "--readers", "ben", "--allow", "public");
         succeed(anna, "writers", "plan-3", "add", "carl");
 
-        var ran = offer("plan", "ben");
+        var ran = offer("plan", "ben", "--allow", "public");
         assertThat(ran.out()).contains("anna/plan-4");
-        assertThat(ran.err()).contains("still offered to every machine", "to every machine, as anna/plan");
+        assertThat(ran.err()).contains("to every machine, as anna/plan");
 
         succeed(anna, "writers", "plan-4", "add", "carl");
-        assertThat(offer("plan", "ben").out()).contains("anna/plan-5");
+        assertThat(offer("plan", "ben", "--allow", "public").out()).contains("anna/plan-5");
     }
 
     @Test
@@ -126,7 +126,9 @@ class PrivateOffersTest {
         write("recipe", "soup");
         succeed(anna, "offer", "recipe");
 
-        assertThat(offer("recipe", "ben").out()).contains("public already").doesNotContain("only to");
+        assertThat(offer("recipe", "ben", "--allow", "public").out())
+                .contains("public already")
+                .doesNotContain("only to");
     }
 
     private CommandLineRunner answering(String answer) {

@@ -303,12 +303,18 @@ class PushRulesTest extends TwoWritersFixture {
 
     @Test
     void a_private_offer_says_that_its_file_is_public_already() {
-        Ran ran = annaTyping("").run("offer", annas.resolve("plan").toString(), "--readers", "ben");
+        Ran ran = annaTyping("y").run("offer", annas.resolve("plan").toString(), "--readers", "ben");
 
         assertThat(ok(ran)).contains("public already", artifact);
         assertThat(ran.out()).doesNotContain("only to");
         assertThat(ok(anna.run(
-                        "push", annas.resolve("train").toString(), "part" + count, "--readers", "ben", "--strict")))
+                        "push",
+                        annas.resolve("train").toString(),
+                        "part" + count,
+                        "--readers",
+                        "ben",
+                        "--allow",
+                        "public")))
                 .contains("public already");
     }
 

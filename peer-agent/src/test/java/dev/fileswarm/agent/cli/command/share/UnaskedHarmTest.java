@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
+import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +81,18 @@ class UnaskedHarmTest extends TwoWritersFixture {
         assertThat(ok(sync(anna, annas))).doesNotContain("warning");
     }
 
+    @Test
+    void a_sync_does_not_feed_subscribers_unasked() {
+        ok(anna.run("readers", artifact, "add", "ben"));
+        homes.tracker().rollouts.play(Step.of("released", "web live", "db offline"));
+
+        assertThat(failed(sync(anna, annas))).contains("2 subscribers", "--allow subscribers");
+        assertThat(anna.run("status").toString()).doesNotContain("syncing " + annas);
+
+        ok(sync(anna, annas, "--allow", "subscribers"));
+        ok(sync(anna, annas));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"@lab", "@lab,ben"})
     void a_member_that_would_read_on_through_a_group_is_not_removed(String readers) {
@@ -109,6 +123,33 @@ class UnaskedHarmTest extends TwoWritersFixture {
 
         assertThat(failed(sync(anna, annas, "--allow", "public", "--wait", "--json")))
                 .contains("not-current", "has your changes yet");
+    }
+
+    @Test
+    void a_public_file_is_not_offered_as_a_private_one() throws IOException {
+        String other = Files.writeString(folder.resolve("other"), "other").toString();
+        String recipe = Files.writeString(folder.resolve("recipe"), "soup").toString();
+        ok(anna.run("offer", recipe));
+
+        assertThat(failed(anna.run("offer", other, recipe, "--readers", "ben")))
+                .contains("offered to every machine", "withdraw " + recipe, "--allow public");
+        assertThat(failed(anna.run("offer", annas.resolve("plan").toString(), "--readers", "ben")))
+                .contains("public already", artifact, "--allow public");
+        for (String name : List.of("other", "recipe", "plan")) failed(anna.run("readers", name));
+
+        ok(anna.run("withdraw", recipe));
+        assertThat(anna.run("offer", recipe, "--readers", "ben").out()).contains("only to ben");
+    }
+
+    @Test
+    void a_public_folder_is_not_pushed_as_a_private_one() {
+        String[] push = {"push", annas.resolve("train").toString(), "part", "--readers", "ben"};
+
+        assertThat(failed(anna.run(push))).contains("public already", artifact, "--allow public");
+        failed(anna.run("readers", "part"));
+
+        ok(run(anna, new String[] {"--allow", "public"}, push));
+        ok(anna.run(push));
     }
 
     @ParameterizedTest

@@ -39,6 +39,11 @@ class UnreleasedVersionsTest extends TwoWritersFixture {
     }
 
     @Test
+    void a_link_opens_the_released_version() {
+        assertThat(ben.run("link", artifact + "/plan", "--start-gateway").out()).contains("/v1/plan");
+    }
+
+    @Test
     void the_folder_that_has_pushed_the_new_version_keeps_it() {
         get(anna, annas);
 
