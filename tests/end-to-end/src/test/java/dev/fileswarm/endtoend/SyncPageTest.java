@@ -2,6 +2,7 @@ package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class SyncPageTest {
     private Path sams;
 
     @Test
-    void two_people_share_a_folder_and_settle_a_conflict_on_their_pages() throws IOException {
+    void two_people_share_a_folder_and_settle_a_conflict_on_their_pages() throws Exception {
         Browser.require();
         try (Network own = Network.start(folder);
                 Browser started = Browser.start(folder.resolve("browser"))) {
@@ -47,6 +48,7 @@ class SyncPageTest {
             accept();
             settleConflict();
             answerHeldDeletion();
+            answerChangedDisk();
             updateOvertakenWatch();
             assertThat(browser.consoleErrors()).isEmpty();
         }
@@ -172,6 +174,34 @@ class SyncPageTest {
         browser.click(".notice button", "Sync anyway");
         browser.confirm("Sync anyway");
         awaitText(saras.resolve(".env"), "PASSWORD=1");
+    }
+
+    private void answerChangedDisk() throws Exception {
+        Path usb = Files.createDirectory(sams.resolve("usb"));
+        Files.writeString(usb.resolve("old.txt"), "old");
+        awaitText(saras.resolve("usb/old.txt"), "old");
+        assumeTrue(
+                succeeds("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", usb.toString()),
+                "skipped: mounting needs root");
+        try {
+            Files.writeString(usb.resolve("new.txt"), "new");
+            browser.await(".notice", "where a disk has been mounted");
+            browser.click(".notice button", "Sync and fetch");
+            browser.confirm("Sync and fetch");
+            awaitText(usb.resolve("old.txt"), "old");
+            awaitText(saras.resolve("usb/new.txt"), "new");
+        } finally {
+            assertThat(succeeds("umount", "--lazy", usb.toString())).isTrue();
+        }
+        browser.await(".notice", "whose disk is not mounted");
+        browser.click(".notice button", "Sync and delete");
+        browser.confirm("Sync and delete");
+        await().atMost(Fileswarm.TIMEOUT).until(() -> Files.notExists(saras.resolve("usb/new.txt")));
+        assertThat(saras.resolve("usb/old.txt")).hasContent("old");
+    }
+
+    private static boolean succeeds(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
     }
 
     /** People who take turns: Review leads to the update, and so does Download. */
