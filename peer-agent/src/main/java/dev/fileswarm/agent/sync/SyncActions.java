@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sync;
 
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Supervisor;
@@ -57,7 +58,7 @@ final class SyncActions implements AutoCloseable {
         this.teammates = new Teammates(parts, record().target());
         this.notices = new ProblemNotices(
                 parts.notices(), "watch " + record().target(), timing.settleNanos(), timing.minuteNanos());
-        this.report = SyncReport.atStart(record(), 0);
+        this.report = SyncReport.atStart(record(), host.copy().version().map(ArtifactVersion::number).orElse(0L));
     }
 
     /** Never throws, since no failure ends a sync. */
