@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sync;
 
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.folder.served.FolderPresence;
 import dev.fileswarm.agent.people.ProblemNotices;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sync.disk.RecentChanges;
@@ -58,7 +58,8 @@ final class SyncActions implements AutoCloseable {
         this.teammates = new Teammates(parts, record().target());
         this.notices = new ProblemNotices(
                 parts.notices(), "watch " + record().target(), timing.settleNanos(), timing.minuteNanos());
-        this.report = SyncReport.atStart(record(), host.copy().version().map(ArtifactVersion::number).orElse(0L));
+        this.report = SyncReport.atStart(
+                record(), host.copy().version().map(ArtifactVersion::number).orElse(0L));
     }
 
     /** Never throws, since no failure ends a sync. */

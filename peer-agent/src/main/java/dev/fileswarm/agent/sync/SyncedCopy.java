@@ -101,6 +101,7 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
         sync = current;
         synchronized (this) {
             closeTable();
+            StoredTable.shrink(tableFile);
             StoredTable opened = StoredTable.open(tableFile);
             table = opened;
             state = State.SYNCING;
@@ -195,7 +196,7 @@ final class SyncedCopy implements SyncedBase, AutoCloseable {
         }
     }
 
-    /** An interrupt of a thread that reads the table would close the file, also for the sync. */
+    /** An interrupt would fail the read, and the caller would take the table for unreadable. */
     private static <T> CompletableFuture<T> uninterrupted(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, Thread.ofVirtual().name("read a sync's table")::start);
     }

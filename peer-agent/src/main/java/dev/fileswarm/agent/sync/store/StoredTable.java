@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sync.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -55,6 +56,8 @@ public final class StoredTable implements Storage, AutoCloseable {
     private static final int MIN_FILL_PERCENT = 50;
     /** A little more than a save leaves behind. Each rewritten page also rewrites those above it. */
     private static final int MAX_COMPACTED_BYTES = 64 << 10;
+
+    private static final long MIN_SHRUNK_BYTES = 4 << 20;
 
     private static final String STATE = "state";
     private static final String VERSION = "version";
@@ -148,6 +151,42 @@ public final class StoredTable implements Storage, AutoCloseable {
         } catch (RuntimeException e) {
             store.closeImmediately();
             throw e;
+        }
+    }
+
+    /**
+     * Writes a closed table anew if former pages take most of its file, as after the first sync of many files. {@link #compact} lets the
+     * file use such room again, but never shortens it. A failure leaves the table as it was.
+     */
+    public static void shrink(Path file) {
+        Path draft = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.deleteIfExists(draft);
+            if (file.toFile().length() < MIN_SHRUNK_BYTES) return;
+            try (StoredTable former = open(file)) {
+                if (former.store.getFillRate() * former.store.getFileStore().getChunksFillRate() / 100
+                        >= MIN_FILL_PERCENT / 2) return;
+                former.copyTo(draft);
+            }
+            DurableFiles.renameUnsynced(draft, file);
+            DurableFiles.syncFolder(file.resolveSibling(""));
+        } catch (IOException | MVStoreException e) {
+            log.info("{} keeps its size: {}", file, e.toString());
+            boolean _ = draft.toFile().delete();
+        }
+    }
+
+    private void copyTo(Path file) {
+        try (StoredTable copy = open(file)) {
+            for (MVMap<String, byte[]> map : List.of(rows, keys, values)) {
+                MVMap<String, byte[]> target = copy.openMap(map.getName());
+                map.forEach((key, value) -> {
+                    target.put(key, value);
+                    if (target.sizeAsLong() % MAX_RECENT_ROWS == 0) copy.store.commit();
+                });
+            }
+            copy.store.commit();
+            copy.store.sync();
         }
     }
 

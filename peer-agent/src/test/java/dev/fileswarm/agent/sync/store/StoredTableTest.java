@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.sync.table.PathRow;
 import dev.fileswarm.agent.sync.table.Revision;
+import dev.fileswarm.agent.sync.table.TableState;
 import dev.fileswarm.protocol.chain.PathEntry;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,30 @@ class StoredTableTest {
                     .join();
 
             assertThat(table.find("folder-7")).isEqualTo(rowOf(7, 1));
+        }
+    }
+
+    @Test
+    void a_table_that_has_grown_by_many_commits_shrinks_and_keeps_everything() throws IOException {
+        Path file = folder.resolve("table.mv");
+        TableState state = TableState.NEW.marked(7);
+        try (StoredTable table = openFilled()) {
+            table.addKey("key");
+            for (int version = 2; version <= 400; version++) {
+                for (int number = 0; number < ROWS; number++) table.put(rowOf(number, version));
+                table.commit(state, /* isDurable= */ false);
+            }
+        }
+        long formerBytes = Files.size(file);
+
+        StoredTable.shrink(file);
+
+        assertThat(Files.size(file)).isLessThan(formerBytes / 10);
+        try (StoredTable table = StoredTable.open(file)) {
+            for (int number = 0; number < ROWS; number++)
+                assertThat(table.find("folder-" + number)).isEqualTo(rowOf(number, 400));
+            assertThat(table.ceilingKey("")).isEqualTo("key");
+            assertThat(table.state()).isEqualTo(state);
         }
     }
 
