@@ -58,6 +58,7 @@ class SyncManyFilesTest extends SyncFixture {
         await().until(() -> anna().resolve(Reference.parse(DOCS)).version().files() > 1_050);
 
         trees("ben");
+        awaitEqual(PAIR);
 
         await().ignoreExceptions().untilAsserted(() -> {
             try (Stream<Path> files =
