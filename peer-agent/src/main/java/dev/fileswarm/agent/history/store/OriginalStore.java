@@ -139,7 +139,7 @@ public final class OriginalStore {
     }
 
     private synchronized void take(Path from, Path folder) {
-        childrenOf(from).forEach(file -> {
+        for (Path file : childrenOf(from).toList()) {
             try {
                 String name = String.valueOf(file.getFileName()).replaceFirst("^\\p{XDigit}{64}-(?=.*-)", "");
                 Key key = new Key(folder, ContentId.parse(name));
@@ -152,7 +152,7 @@ public final class OriginalStore {
             } catch (IOException | InvalidValue.OfContentId e) {
                 log.info("{} is no original: {}", file, e.toString());
             }
-        });
+        }
     }
 
     private void createFolder(Path folder) throws IOException {

@@ -187,7 +187,7 @@ final class SecretText {
             for (int offset = 0; offset < STEP_BYTES; offset += Long.BYTES) {
                 long eight = longAt(bytes, length, step + offset);
                 long ascii = eight & (ONES * 0x7f);
-                long highBits = ~eight & (ONES * 0x80);
+                long highBits = ~eight & (ONES << 7);
                 long dashes = within(ascii, '-', '-') & highBits;
                 long others =
                         within(ascii | (ONES * 0x20), 'a', 'z') | within(ascii, '0', '9') | within(ascii, '_', '_');
