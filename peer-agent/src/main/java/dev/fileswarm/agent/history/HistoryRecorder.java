@@ -17,7 +17,7 @@ import dev.fileswarm.agent.content.tree.displaced.Journals;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.folder.served.SharedTrees;
-import dev.fileswarm.agent.folder.served.TreeSeeder;
+import dev.fileswarm.agent.folder.served.TreeArrival;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.history.store.HistoryLog;
@@ -333,10 +333,10 @@ public record HistoryRecorder(
     }
 
     /** Finds out during a download whether to cache it, so that the next push has the originals of the edited files. */
-    public Supplier<Optional<TreeSeeder.Caching>> cachingOf(TreeRequest tree) {
+    public Supplier<Optional<TreeArrival.Caching>> cachingOf(TreeRequest tree) {
         if (!store.isOn() || tree.hardLinks() != null) return Optional::empty;
         Path originals = store.originals().folderOf(tree.artifact(), tree.scope());
-        Optional<TreeSeeder.Caching> kept = Optional.of(new TreeSeeder.Caching(
+        Optional<TreeArrival.Caching> kept = Optional.of(new TreeArrival.Caching(
                 file -> Stream.of((into, offset) ->
                         SteadyFile.readOnce(store.fileOf(tree.artifact(), file.content()), into, offset)),
                 (content, bytes) -> store.originals().tryCopy(new OriginalStore.Key(originals, content), bytes)));

@@ -20,6 +20,7 @@ import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.folder.served.LeasedCopy;
 import dev.fileswarm.agent.folder.served.PatchFile;
+import dev.fileswarm.agent.folder.served.TreeArrival;
 import dev.fileswarm.agent.folder.served.TreeSeeder;
 import dev.fileswarm.agent.history.Supersession;
 import dev.fileswarm.agent.history.restore.Restorer;
@@ -162,7 +163,7 @@ public final class TreeTarget implements JobTarget {
                 Library.Registration _ = fetcher.reserve(request, update, lease.index(), job, listener)) {
             download.requireAcceptable(update.index());
             TreePlan.Findings findings = update.examineTarget(history);
-            TreeSeeder.Arrival arrival = arrivalOf(update);
+            TreeArrival arrival = arrivalOf(update);
             if (!findings.isUpToDate()) seeder.forgetDeleted(request.target());
             TreePlan plan = TreePlan.choose(
                     findings, () -> history.has(request, update.index(), update.filter(), update.plan()));
@@ -183,8 +184,8 @@ public final class TreeTarget implements JobTarget {
         }
     }
 
-    private TreeSeeder.Arrival arrivalOf(TreeUpdate update) throws InterruptedException {
-        return new TreeSeeder.Arrival(
+    private TreeArrival arrivalOf(TreeUpdate update) throws InterruptedException {
+        return new TreeArrival(
                 request.tree(),
                 request.target(),
                 update.index(),
@@ -215,17 +216,13 @@ public final class TreeTarget implements JobTarget {
     /** Executes one plan. */
     private final class Performer {
         private final TreeUpdate update;
-        private final TreeSeeder.Arrival arrival;
+        private final TreeArrival arrival;
         private final JobControl job;
         private final AgentListener listener;
         private final HashProgress checking;
 
         Performer(
-                TreeUpdate update,
-                TreeSeeder.Arrival arrival,
-                JobControl job,
-                AgentListener listener,
-                HashingEvents hashing) {
+                TreeUpdate update, TreeArrival arrival, JobControl job, AgentListener listener, HashingEvents hashing) {
             this.update = update;
             this.arrival = arrival;
             this.job = job;

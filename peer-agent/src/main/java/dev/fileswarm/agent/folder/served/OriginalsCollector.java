@@ -19,12 +19,12 @@ final class OriginalsCollector {
     private static final Logger log = LoggerFactory.getLogger(OriginalsCollector.class);
     private static final int BLOCK_BYTES = 4_096;
 
-    private final TreeSeeder.Arrival arrival;
-    private final TreeSeeder.Caching caching;
+    private final TreeArrival arrival;
+    private final TreeArrival.Caching caching;
     private final List<SharedTree> former;
     private long leftBytes = CachePlan.MAX_FOLDER_BYTES;
 
-    OriginalsCollector(SharedTrees trees, TreeSeeder.Arrival arrival, TreeSeeder.Caching caching) {
+    OriginalsCollector(SharedTrees trees, TreeArrival arrival, TreeArrival.Caching caching) {
         this.arrival = arrival;
         this.caching = caching;
         this.former = trees.at(

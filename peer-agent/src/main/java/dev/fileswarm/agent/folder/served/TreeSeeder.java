@@ -7,7 +7,6 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyCheck;
 import dev.fileswarm.agent.content.tree.BodyRange;
-import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -18,10 +17,8 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
-import dev.fileswarm.agent.folder.working.FolderEvent;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
@@ -34,11 +31,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,40 +45,6 @@ public final class TreeSeeder {
     public TreeSeeder(SharedTrees trees) {
         this.trees = trees;
     }
-
-    /**
-     * A tree that is at its target, with its validated index.
-     *
-     * @param cutList where the verified cut list is if it could be fetched; null if the version has none
-     * @param checkpoint the contents of the checkpoint that could be fetched, if the version is a change
-     * @param present selects the files that the target has as the tree has them
-     * @param event what the target's working copy records; null for a subscription
-     * @param caching empty unless the copy is to be cached like a push
-     */
-    public record Arrival(
-            TreeRequest request,
-            Path target,
-            TreeIndex index,
-            Path indexFile,
-            @Nullable Path cutList,
-            List<MetadataSource> checkpoint,
-            PathFilter present,
-            @Nullable FolderEvent event,
-            Supplier<Optional<Caching>> caching) {
-        boolean isWhole() {
-            return request.include().isEmpty()
-                    && request.exclude().isEmpty()
-                    && index.rootPath().isEmpty();
-        }
-    }
-
-    /**
-     * What the caching of a download uses.
-     *
-     * @param edited the former bytes of the files that the user has edited
-     * @param keepOriginal copies a file to the store of originals, and tells whether that has it
-     */
-    public record Caching(LocalBytes edited, BiPredicate<ContentId, FileBytes> keepOriginal) {}
 
     /** Fills the block hashes and identities of a new copy, and its manifest if it has a body. */
     private interface HashSource {
@@ -119,7 +79,11 @@ public final class TreeSeeder {
 
     /** Serves a tree that has just been downloaded, without hashing it again. */
     public void seed(
-            Arrival arrival, StagedTree staged, ChunkSet edges, Optional<Manifest> manifest, Optional<PatchFile> patch)
+            TreeArrival arrival,
+            StagedTree staged,
+            ChunkSet edges,
+            Optional<Manifest> manifest,
+            Optional<PatchFile> patch)
             throws InterruptedException {
         // The staged chunks also have the bytes of the neighbours that the user has edited.
         LocalBytes fetched = file -> Stream.of((into, offset) -> staged.read(into, file.bodyOffset() + offset));
@@ -134,7 +98,7 @@ public final class TreeSeeder {
     }
 
     /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. Returns whether they were. */
-    public boolean adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
+    public boolean adopt(TreeArrival arrival, HashProgress progress) throws InterruptedException {
         if (isServed(arrival.request().id(), RealPaths.ofOrSame(arrival.target()))) return false;
         add(
                 arrival,
@@ -198,7 +162,7 @@ public final class TreeSeeder {
     }
 
     /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
-    private void add(Arrival arrival, Optional<PatchFile> patch, LocalBytes fetched, HashSource hashes)
+    private void add(TreeArrival arrival, Optional<PatchFile> patch, LocalBytes fetched, HashSource hashes)
             throws InterruptedException {
         ServedCopyFolder folder = null;
         try {
@@ -220,7 +184,7 @@ public final class TreeSeeder {
             if (!hasBody) folder.addCheckpoint(arrival.checkpoint());
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
-            Optional<Caching> caching = arrival.caching().get();
+            Optional<TreeArrival.Caching> caching = arrival.caching().get();
             boolean isCached = caching.isPresent() && arrival.isWhole() && hasBody;
             if (isCached) Files.createDirectory(folder.cache());
             else if (caching.isPresent()) new OriginalsCollector(trees, arrival, caching.get()).collect();

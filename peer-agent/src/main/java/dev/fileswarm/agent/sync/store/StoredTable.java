@@ -168,8 +168,7 @@ public final class StoredTable implements Storage, AutoCloseable {
                         >= MIN_FILL_PERCENT / 2) return;
                 former.copyTo(draft);
             }
-            DurableFiles.renameUnsynced(draft, file);
-            DurableFiles.syncFolder(file.resolveSibling(""));
+            DurableFiles.rename(draft, file);
         } catch (IOException | MVStoreException e) {
             log.info("{} keeps its size: {}", file, e.toString());
             boolean _ = draft.toFile().delete();

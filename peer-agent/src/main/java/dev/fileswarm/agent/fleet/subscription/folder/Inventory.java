@@ -7,7 +7,7 @@ import dev.fileswarm.agent.download.tree.TreeIndexes;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.folder.served.LeasedCopy;
-import dev.fileswarm.agent.folder.served.TreeSeeder;
+import dev.fileswarm.agent.folder.served.TreeArrival;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -183,7 +183,7 @@ public final class Inventory {
             try (ContentCheck.Step step = contents.begin()) {
                 trees.seeder()
                         .adopt(
-                                new TreeSeeder.Arrival(
+                                new TreeArrival(
                                         request,
                                         root,
                                         files.index(),

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.history;
+package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -7,6 +7,7 @@ import dev.fileswarm.agent.folder.served.ServedCopy;
 import dev.fileswarm.agent.folder.served.SharedTree;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.working.Checkout;
+import dev.fileswarm.agent.history.Protector;
 import dev.fileswarm.agent.history.store.OriginalStore;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.ArtifactId;
