@@ -53,6 +53,7 @@ class ReleasedRecordsTest {
                         StoredTable rebuilt = StoredTable.open(sync.resolve("rebuilt.mv"))) {
                     PathTable table = new PathTable(stored);
                     copyRows(table, new PathTable(rebuilt));
+                    table.addMissingKeys();
 
                     assertThat(table.knows(Annex.Mark.of(table.state().head().id())))
                             .as("%s", sync)
@@ -64,7 +65,7 @@ class ReleasedRecordsTest {
             }
         }
 
-        assertThat(keys).extracting(key -> key.charAt(0)).contains('a', 'c', 'h', 'o', 'r', 'v', 'w');
+        assertThat(keys).extracting(key -> key.charAt(0)).contains('a', 'c', 'h', 'o', 'r', 'v', 'w', 'x');
     }
 
     @Test

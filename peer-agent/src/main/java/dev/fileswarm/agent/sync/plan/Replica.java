@@ -77,6 +77,7 @@ public final class Replica {
         this.restores = new Restores(member);
         this.mounts = new Mounts(table, member.folder());
         this.role = role;
+        table.addMissingKeys();
         mounts.takeOver();
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -308,6 +309,13 @@ public final class PathTable implements TreeState {
         return rowsAfter(Index.HOLDING.prefixOf(content))
                 .filter(row -> row.disk().entry() instanceof PathEntry.File file
                         && file.content().equals(content));
+    }
+
+    /** A table of release 0.10.0 lacks the index {@code OVERWRITTEN}. No settled row belongs to that. */
+    public void addMissingKeys() {
+        Stream.concat(list(Index.DUE), Obstacle.REASONS.stream().flatMap(this::waitingFor))
+                .forEach(row -> Optional.ofNullable(prefixIn(Index.OVERWRITTEN, row))
+                        .ifPresent(prefix -> storage.addKey(prefix + row.path())));
     }
 
     /** Whether the head has a content at a path where the disk has had it too. */
