@@ -79,10 +79,6 @@ public final class SavedText {
         return charset;
     }
 
-    public boolean hasMark() {
-        return markBytes > 0;
-    }
-
     /** Where the character at an index of {@link #lenient} starts in the bytes. */
     public int byteOffsetOf(int index) {
         ByteBuffer rest = ByteBuffer.wrap(bytes).position(markBytes);
