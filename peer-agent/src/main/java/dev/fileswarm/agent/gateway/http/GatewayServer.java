@@ -108,7 +108,7 @@ public final class GatewayServer implements AutoCloseable {
         return port;
     }
 
-    /** Whether a request that was admitted is still under way. */
+    /** Whether the gateway is still answering an authorized request. */
     public boolean isAnswering() {
         return dispatcher.isAnswering();
     }

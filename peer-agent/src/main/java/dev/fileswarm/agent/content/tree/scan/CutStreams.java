@@ -60,7 +60,7 @@ public record CutStreams(BooleanSupplier hasZstd) {
         } catch (ClosedByInterruptException e) {
             throw e;
         } catch (IOException e) {
-            // Another failure, such as a window that is too large for the decoder, is no evidence.
+            // The decoder also fails on some whole archives. Only an early end of the input proves truncation.
             return Optional.of("archive")
                     .filter(_ -> e instanceof EOFException
                             || EARLY_END.matcher(e.toString()).find());
