@@ -163,7 +163,9 @@ public final class Restores {
 
     private static void writePending(PathTable table, Folder folder) throws IOException {
         long pending = table.state().folder().pending();
-        long stamp = folder.writeMarker(pending);
+        // A marker that is deleted at once has the stamp 0, with which the table would pass for a new one.
+        long written = folder.writeMarker(pending);
+        long stamp = written == 0 ? 1 : written;
         table.update(state -> state.marked(stamp).with(state.folder().marked(pending, folder.newGeneration())));
     }
 

@@ -29,6 +29,17 @@ class RestoresTest extends TeamFixture {
     }
 
     @Test
+    void a_marker_that_is_deleted_just_as_it_is_written_is_lost_like_any_other() {
+        ben.disk.marker = SimulatedDisk.NO_MARKER;
+        ben.losesNextMarker = true;
+        team.write(ben, "readme");
+        team.delete(ben, "docs/notes");
+
+        assertAllHave(DOCS + "readme=#4");
+        assertThat(ben.notices).containsExactly("missing [docs/notes]");
+    }
+
+    @Test
     void a_backup_without_the_marker_reverts_nothing() {
         Map<String, SimulatedDisk.Node> backup = Map.copyOf(ben.disk.nodes);
         team.write(anna, "readme");

@@ -86,6 +86,10 @@ class SimulatedMachine implements Folder, Tag, Sources {
 
     boolean hasUnreadableRules;
     boolean isMarkerReadOnly;
+
+    /** Whether a program deletes the marker right after its next write. */
+    boolean losesNextMarker;
+
     boolean isRenumbering;
 
     /** The disk that was last unmounted, and its mount point. */
@@ -494,7 +498,8 @@ class SimulatedMachine implements Folder, Tag, Sources {
     public long writeMarker(long generation) throws IOException {
         mayBeKilled();
         if (isMarkerReadOnly) throw new IOException("the marker cannot be written");
-        disk.marker = new Marker(Set.of(generation), disk.tick());
+        disk.marker = losesNextMarker ? SimulatedDisk.NO_MARKER : new Marker(Set.of(generation), disk.tick());
+        losesNextMarker = false;
         mayBeKilled();
         return disk.marker.stamp();
     }
