@@ -24,6 +24,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.h2.mvstore.MVStoreException;
@@ -56,6 +58,10 @@ final class SyncOriginals implements Protector.Holder, FileReads.Keeper {
     private final SyncRecord first;
     private final AtomicLong newFiles = new AtomicLong();
     private final AtomicLong newBytes = new AtomicLong();
+
+    /** A copy that is being written holds the read lock, so that it does not stay behind in a former scope's folder. */
+    private final ReadWriteLock moving = new ReentrantReadWriteLock();
+
     private volatile @Nullable Session session;
     private volatile Scope scope = Scope.PUBLIC;
     private volatile Path originals;
@@ -86,10 +92,15 @@ final class SyncOriginals implements Protector.Holder, FileReads.Keeper {
     /** A sync hashes its files before it knows its scope. Private originals never move to another scope. */
     void follow(Scope next) {
         if (next.equals(scope)) return;
-        Path former = originals;
-        originals = store.folderOf(artifact(), next);
-        if (scope.supplies(next)) store.adopt(former, originals);
-        scope = next;
+        moving.writeLock().lock();
+        try {
+            Path folder = store.folderOf(artifact(), next);
+            if (scope.supplies(next)) store.adopt(originals, folder);
+            originals = folder;
+            scope = next;
+        } finally {
+            moving.writeLock().unlock();
+        }
     }
 
     private OriginalStore.Key keyOf(ContentId content) {
@@ -100,8 +111,14 @@ final class SyncOriginals implements Protector.Holder, FileReads.Keeper {
     public void keep(ContentId content, OriginalStore.@Nullable Source source, FileBytes bytes, boolean isNew) {
         boolean isLarge = content.sizeBytes() > OriginalStore.MAX_SMALL_BYTES;
         if (isNew && newFiles.incrementAndGet() > MAX_NEW_FILES) return;
-        if ((source != null && store.tryClone(keyOf(content), source)) || isLarge) return;
-        if (!isNew || newBytes.addAndGet(content.sizeBytes()) <= MAX_NEW_BYTES) store.tryCopy(keyOf(content), bytes);
+        moving.readLock().lock();
+        try {
+            if ((source != null && store.tryClone(keyOf(content), source)) || isLarge) return;
+            if (!isNew || newBytes.addAndGet(content.sizeBytes()) <= MAX_NEW_BYTES)
+                store.tryCopy(keyOf(content), bytes);
+        } finally {
+            moving.readLock().unlock();
+        }
     }
 
     /** A reflink is not verified, and the user may have edited the file since it was placed. So this only copies. */

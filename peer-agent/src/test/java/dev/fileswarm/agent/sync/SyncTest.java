@@ -135,11 +135,16 @@ class SyncTest extends SyncFixture {
         agents.stop("ben");
         save("anna", "a.txt", "only here");
         awaitVersion(3, State.CURRENT);
-        Files.delete(cachedCopyOf(docs.resolve("a.txt")));
+        Path original = cachedCopyOf(docs.resolve("a.txt"));
         keepOpen("a.txt");
         awaitState("anna", State.WAITING, "\"a.txt\"");
+        Files.delete(original);
+        assertThat(statusOf("anna").version()).isEqualTo(3);
 
-        passAMinute();
+        await().pollInterval(Duration.ofSeconds(1)).until(() -> {
+            passAMinute(); // it counts from the moment at which the sync notices the loss
+            return statusOf("anna").version() == 4;
+        });
 
         awaitVersion(4, State.WAITING);
         trees("ben");

@@ -224,12 +224,12 @@ public final class OriginalStore {
         return Expectation.stampOf(FileIdentity.of(key.file()));
     }
 
-    /** Reads no copy, so damage shows only when it is used. */
+    /** Notices a copy that a kill has cut short, or that a user has deleted. It reads none, so other damage shows only in use. */
     public boolean has(Key key) {
         Long stamp = stampOf(key);
         if (stamp == null || stamp == BEING_WRITTEN) return false;
-        if (stamp != UNVERIFIED || key.file().toFile().length() == key.content().sizeBytes()) return true;
-        remove(key); // a kill has cut it short
+        if (key.file().toFile().length() == key.content().sizeBytes()) return true;
+        remove(key);
         return false;
     }
 
@@ -290,9 +290,10 @@ public final class OriginalStore {
         }
     }
 
-    /** Whether an original was written after a time. */
+    /** Whether an original is being written, or was written after a time. */
     public boolean isNewerThan(Key key, Instant time) {
-        return key.file().toFile().lastModified() > time.toEpochMilli();
+        return Objects.equals(stampOf(key), BEING_WRITTEN)
+                || key.file().toFile().lastModified() > time.toEpochMilli();
     }
 
     public synchronized long usedBytes() {

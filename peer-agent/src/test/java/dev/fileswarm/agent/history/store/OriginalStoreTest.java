@@ -91,6 +91,15 @@ class OriginalStoreTest {
     }
 
     @Test
+    void a_copy_that_a_user_has_deleted_does_not_count() throws IOException {
+        OriginalStore.Key key = keep("text");
+        Files.delete(key.file());
+
+        assertThat(originals.has(key)).isFalse();
+        assertThat(originals.usedBytes()).isZero();
+    }
+
+    @Test
     void a_copy_that_a_kill_has_cut_short_does_not_count() throws IOException {
         OriginalStore.Key key = keep("text");
         Files.writeString(key.file(), "te");
