@@ -111,6 +111,9 @@ final class SyncSession implements AutoCloseable {
     private volatile @Nullable ArtifactVersion version;
     private @Nullable ContentId body;
 
+    /** The number of the table's last commit when the folder last came to rest. */
+    private long restedCommit;
+
     SyncSession(SyncParts parts, Host host, SyncTiming timing, RecentChanges changes)
             throws AgentException, IOException, InterruptedException {
         this.parts = parts;
@@ -310,7 +313,9 @@ final class SyncSession implements AutoCloseable {
     void rest() throws IOException {
         host.saved().note(record -> record.selecting(table.state().selection()));
         host.saved().flush();
-        replica.renewMarker();
+        // Asking for the tag is a step too, and an idle sync must let its disks sleep.
+        if (file.lastCommit().number() != restedCommit) replica.renewMarker();
+        restedCommit = file.lastCommit().number();
         exchange.rest(/* isComplete= */ replica.hasCaughtUp() && table.hasSelected());
         file.compact();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.AgentInternals;
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
@@ -28,8 +29,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -95,6 +98,19 @@ class SyncRecordsTest extends SyncFixture {
         FolderStatus copy = notYetSyncing.trees().folders().getFirst();
         assertThat(copy.parts().getLast().version()).isEqualTo(last);
         assertThat(notYetSyncing.trees().edits(copy).count()).isZero();
+    }
+
+    @Test
+    void an_idle_sync_writes_nothing_although_it_asks_for_its_tag() throws Exception {
+        share(List.of(), List.of());
+        Path marker = docs.resolve(OwnFiles.SYNC_PREFIX);
+        Duration manyQuestions = FAST.quiet().multipliedBy(30);
+
+        await().until(() -> {
+            FileTime before = Files.getLastModifiedTime(marker);
+            Thread.sleep(manyQuestions);
+            return Files.getLastModifiedTime(marker).equals(before);
+        });
     }
 
     @Test
