@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Locale;
 import java.util.function.Function;
@@ -25,6 +27,12 @@ public final class PastTime {
     private static final Pattern DAY_AND_TIME =
             Pattern.compile("(?<day>\\d{4}-\\d\\d-\\d\\d|(?:last )?[a-z]+)?[ t]*(?<time>\\d\\d?:\\d\\d(?::\\d\\d)?)?");
 
+    /** The output of {@code date} in English. It names a zone by an abbreviation, of which only UTC's says what the offset is. */
+    private static final Pattern OF_DATE = Pattern.compile(
+            "\\p{Alpha}{3} (?<day>\\p{Alpha}{3} +\\d\\d?) (?<time>\\d\\d:\\d\\d:\\d\\d(?: [AP]M)?) (?<zone>\\S+) (?<year>\\d{4})");
+
+    private static final DateTimeFormatter DAY_OF_DATE = DateTimeFormatter.ofPattern("MMM d uuuu", Locale.US);
+
     private PastTime() {}
 
     /** Takes the present time, and a function that gives the user's local time of an instant. */
@@ -39,7 +47,9 @@ public final class PastTime {
     private static Instant read(String option, String text, ZonedDateTime now, Function<Instant, ZonedDateTime> zone) {
         String lower = text.strip().toLowerCase(Locale.ROOT).replaceFirst("\\s+ago$", "");
         Matcher parts = DAY_AND_TIME.matcher(lower);
+        Matcher printed = OF_DATE.matcher(text.strip());
         try {
+            if (printed.matches()) return ofDate(printed, now, zone);
             // A bare number could be a year, a version or seconds.
             if (!lower.matches("\\d*")) {
                 if (parts.matches()) return at(parts.group("day"), parts.group("time"), now, zone);
@@ -54,6 +64,18 @@ public final class PastTime {
         throw CommandFailure.usage(
                 "invalid time \"" + Printable.excerpt(text) + "\" for " + option,
                 "use a date, a time or a duration, such as 2027-01-05, '2027-01-05 14:30', 14:30, tuesday, yesterday or 3h");
+    }
+
+    private static Instant ofDate(Matcher printed, ZonedDateTime now, Function<Instant, ZonedDateTime> zone) {
+        LocalDate day = LocalDate.parse(
+                printed.group("day").replaceFirst(" +", " ") + " " + printed.group("year"), DAY_OF_DATE);
+        String time = printed.group("time");
+        String clock = DateTimeFormatter.ISO_LOCAL_TIME.format(
+                DateTimeFormatter.ofPattern(time.endsWith("M") ? "hh:mm:ss a" : "HH:mm:ss", Locale.US)
+                        .parse(time));
+        Function<Instant, ZonedDateTime> meant =
+                printed.group("zone").equals("UTC") ? instant -> instant.atZone(ZoneOffset.UTC) : zone;
+        return at(day.toString(), clock, meant.apply(now.toInstant()), meant);
     }
 
     private static Instant at(
