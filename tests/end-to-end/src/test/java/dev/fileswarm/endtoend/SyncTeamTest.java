@@ -126,7 +126,9 @@ class SyncTeamTest {
                     .contains("\"papers/a.md\", which has moved into this machine's part");
             assertThat(bens.resolve("articles/a.md")).exists();
 
-            ben.run("get", bens.resolve("raw/scan.dat").toString()).expect(0);
+            String scan = bens.resolve("raw/scan.dat").toString();
+            assertThat(ben.run("get", scan, scan).expect(2).err()).contains("one path of a synced folder at a time");
+            ben.run("get", scan).expect(0);
             assertThat(bens.resolve("raw/scan.dat")).hasSameBinaryContentAs(lab.resolve("raw/scan.dat"));
 
             ben.run("get", "--history", bens.resolve("articles").toString()).expect(0);

@@ -263,10 +263,13 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     /** An operand that is an absent path of a synced folder is fetched to its place. Without a slash, it is the name of an offer. */
     private void aimAtAbsentPath() throws AgentException, IOException, InterruptedException {
         String operand = operands.getFirst();
-        if (options.history || operands.size() > 1 || into != null || outputPath != null || !operand.contains("/"))
-            return;
+        if (options.history || into != null || outputPath != null || !operand.contains("/")) return;
         Optional<LocalPath> local = LocalPath.ofAbsentInSync(invocation(), operand);
         if (local.isEmpty()) return;
+        if (operands.size() > 1)
+            throw CommandFailure.usage(
+                    "get fetches one path of a synced folder at a time",
+                    "name a folder that has them all, or run it for each path");
         operands = List.of(
                 local.get().inTag().version() + "/" + local.get().inTag().path());
         into = local.get().place().getParent();
