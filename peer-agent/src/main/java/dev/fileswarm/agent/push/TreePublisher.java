@@ -108,6 +108,7 @@ public final class TreePublisher {
                 shrinkGuard.self(),
                 trees.workingCopies(),
                 trees::privateCopies,
+                trees::isOffered,
                 artifact -> artifacts.grants().isKnown(artifact.latest()),
                 subscribed);
     }

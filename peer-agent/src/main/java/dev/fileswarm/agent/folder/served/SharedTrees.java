@@ -10,8 +10,10 @@ import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.swarm.library.FileProvider;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.library.Provider;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,6 +75,12 @@ public final class SharedTrees implements AutoCloseable {
         RetiredCopies.restore(served);
         workingCopies.restore();
         recorder.catchUp(served, StoreFile.INDEXES.in(storeFolder));
+    }
+
+    /** Whether this machine also serves a content as an offer, which every machine can read. */
+    public boolean isOffered(ContentId content) {
+        return library.providers(content, Scope.PUBLIC).stream()
+                .anyMatch(provider -> provider.reason() == Provider.Reason.FILE);
     }
 
     public List<SharedTree> all() {

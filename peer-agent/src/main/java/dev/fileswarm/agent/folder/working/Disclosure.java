@@ -209,9 +209,17 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
     Optional<String> ofPublicFiles() throws IOException {
         List<ArtifactId> artifacts = new ArrayList<>(privateFolders.publicArtifactsWith(folder.path()));
         artifacts.remove(folder.artifact());
-        if (artifacts.isEmpty()) return Optional.empty();
-        return Optional.of(Printable.escaped(folder.path().toString())
-                + " is public already: it is published to every machine, as " + namesOf(artifacts));
+        String start = Printable.escaped(folder.path().toString()) + " is public already: ";
+        if (!artifacts.isEmpty())
+            return Optional.of(start + "it is published to every machine, as " + namesOf(artifacts));
+        return folder.changes()
+                .map(EntryPair::next)
+                .filter(entry -> entry instanceof TreeEntry.File file
+                        && file.content().sizeBytes() > 0
+                        && privateFolders.isOffered().test(file.content()))
+                .findFirst()
+                .map(file -> start + (folder.index().isSingleFile() ? "it" : TreePaths.quote(file.path()))
+                        + " is offered to every machine");
     }
 
     private static String namesOf(List<ArtifactId> artifacts) {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -27,12 +28,14 @@ import java.util.stream.Stream;
  * Finds the private artifacts whose files would be shared with a path. Thread-safe.
  *
  * @param served the private copies that the agent serves, which include those of subscriptions
+ * @param isOffered whether this machine offers a content to every machine
  * @param hasReaders whether an artifact is private now, although its folder may have a version from before
  */
 public record PrivateFolders(
         PeerName self,
         WorkingCopies copies,
         Supplier<List<Holder>> served,
+        Predicate<ContentId> isOffered,
         Predicate<ArtifactId> hasReaders,
         SubscribedFolders subscribed) {
     /** A folder with files of a private artifact, and the index that lists them. */

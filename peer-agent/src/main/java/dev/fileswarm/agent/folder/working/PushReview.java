@@ -95,7 +95,8 @@ public final class PushReview {
                 publicAlready.ifPresent(text -> review.add(
                         Kind.PUBLIC,
                         text,
-                        Advice.of("first make that artifact private, or push it without these files")));
+                        Advice.of(
+                                "first make that artifact private or withdraw that offer, or leave these files out")));
             if (current == null && request.has(Flag.DEFAULT_NAME))
                 comparison
                         .ofForgottenName()

@@ -81,7 +81,12 @@ final class RealHome {
                 root,
                 ARTIFACT,
                 new PrivateFolders(
-                        machine, recorder.trees().workingCopies(), List::of, _ -> true, _ -> Optional.empty()));
+                        machine,
+                        recorder.trees().workingCopies(),
+                        List::of,
+                        _ -> false,
+                        _ -> true,
+                        _ -> Optional.empty()));
     }
 
     FileHashes hashes() {

@@ -135,6 +135,8 @@ class UnaskedHarmTest extends TwoWritersFixture {
                 .contains("offered to every machine", "withdraw " + recipe, "--allow public");
         assertThat(failed(anna.run("offer", annas.resolve("plan").toString(), "--readers", "ben")))
                 .contains("public already", artifact, "--allow public");
+        assertThat(failed(anna.run("push", recipe, "other", "--readers", "ben")))
+                .contains("offered to every machine", "--allow public");
         for (String name : List.of("other", "recipe", "plan")) failed(anna.run("readers", name));
 
         ok(anna.run("withdraw", recipe));
