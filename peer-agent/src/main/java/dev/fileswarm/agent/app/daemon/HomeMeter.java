@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -92,7 +93,7 @@ public final class HomeMeter {
                             Disk.current().holesOf(path, BLOCK_BYTES).entrySet())
                         sizeBytes -= hole.getValue() - hole.getKey();
                 }
-                kinds.merge(outerKind, Math.ceilDiv(sizeBytes, BLOCK_BYTES) * BLOCK_BYTES, Long::sum);
+                kinds.merge(outerKind, DiskRoom.footprintOf(sizeBytes), Long::sum);
             }
         } catch (IOException | DirectoryIteratorException gone) {
             // The agent has just deleted it, or this account may not read it.

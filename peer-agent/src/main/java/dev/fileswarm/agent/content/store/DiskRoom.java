@@ -59,6 +59,11 @@ public final class DiskRoom {
         return new DiskRoom(0, 0);
     }
 
+    /** The room that a file takes on a disk with the usual blocks of 4 KiB. */
+    public static long footprintOf(long sizeBytes) {
+        return Math.ceilDiv(sizeBytes, 4_096) * 4_096;
+    }
+
     /**
      * Admits a download into a folder, or fails as a full disk does.
      *

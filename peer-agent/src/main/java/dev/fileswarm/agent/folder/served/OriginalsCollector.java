@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.served;
 
+import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.RealPaths;
@@ -17,7 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 final class OriginalsCollector {
     private static final Logger log = LoggerFactory.getLogger(OriginalsCollector.class);
-    private static final int BLOCK_BYTES = 4_096;
 
     private final TreeArrival arrival;
     private final TreeArrival.Caching caching;
@@ -61,7 +61,7 @@ final class OriginalsCollector {
     }
 
     private void add(TreeEntry.File file, FileBytes bytes) {
-        long costBytes = Math.ceilDiv(file.sizeBytes(), BLOCK_BYTES) * BLOCK_BYTES;
+        long costBytes = DiskRoom.footprintOf(file.sizeBytes());
         if (costBytes <= leftBytes && caching.keepOriginal().test(file.content(), bytes)) leftBytes -= costBytes;
     }
 }

@@ -50,7 +50,6 @@ public final class OriginalStore {
     /** Copying less is as quick as trying a reflink. */
     private static final long MIN_CLONED_BYTES = 64 << 10;
 
-    private static final int BLOCK_BYTES = 4_096;
     private static final long BEING_WRITTEN = Long.MIN_VALUE;
     private static final long UNVERIFIED = Long.MAX_VALUE;
 
@@ -61,7 +60,7 @@ public final class OriginalStore {
         }
 
         public long costBytes() {
-            return Math.ceilDiv(content.sizeBytes(), BLOCK_BYTES) * BLOCK_BYTES;
+            return DiskRoom.footprintOf(content.sizeBytes());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.history.store;
 
+import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.protocol.name.Reference;
 import java.time.Duration;
@@ -35,7 +36,6 @@ final class Retention {
     /** The same for the paths in the versions' lists of changes. */
     static final int MAX_CHANGES = 200_000;
 
-    private static final int BLOCK_BYTES = 4096;
     private static final int FILE_RECORD_BYTES = 300;
     private static final int STEP_RECORD_BYTES = 700;
     private static final int UNDO_BYTES = 130;
@@ -122,7 +122,7 @@ final class Retention {
 
     /** What a file takes on disk, with its record. */
     static long costOf(long sizeBytes) {
-        return Math.ceilDiv(sizeBytes, BLOCK_BYTES) * BLOCK_BYTES + FILE_RECORD_BYTES;
+        return DiskRoom.footprintOf(sizeBytes) + FILE_RECORD_BYTES;
     }
 
     /** What the way back from a step takes. */
