@@ -50,6 +50,9 @@ public final class Protector implements AutoCloseable {
     private static final int MAX_BUSY_TICKS = 20;
     private static final long SLICE_NANOS = TICK.toNanos() / 20;
 
+    /** A member that fetches many files pauses while it places them. So short a lull is no rest. */
+    private static final long MAX_LULL_NANOS = Duration.ofSeconds(5).toNanos();
+
     /** The pause after a round for each file that it has listed. Listing takes about a twentieth of that. */
     private static final long PAUSE_NANOS_PER_FILE = 100_000;
 
@@ -109,6 +112,7 @@ public final class Protector implements AutoCloseable {
     private int busyTicks;
     private long nextRoundNanos;
     private long sliceNanos;
+    private long busyNanos;
 
     /**
      * @param copies the holders beside those that are {@linkplain #follow followed}
@@ -126,6 +130,7 @@ public final class Protector implements AutoCloseable {
         this.clock = clock;
         this.sleeper = sleeper;
         this.nextRoundNanos = clock.nanos();
+        this.busyNanos = clock.nanos() - MAX_LULL_NANOS;
     }
 
     /** Call this once all stored syncs are followed, since a round deletes the originals that have no holder. */
@@ -186,6 +191,7 @@ public final class Protector implements AutoCloseable {
         seenRevisions = revisions;
         seenBytes = bytes;
         isDue |= hasChanged;
+        if (isBusy) busyNanos = clock.nanos();
         return isBusy;
     }
 
@@ -287,7 +293,7 @@ public final class Protector implements AutoCloseable {
     private void yieldIfBusy() throws InterruptedIOException {
         if (clock.nanos() - sliceNanos < SLICE_NANOS) return;
         try {
-            if (isBusy()) sleeper.sleep(TICK);
+            if (isBusy() || clock.nanos() - busyNanos < MAX_LULL_NANOS) sleeper.sleep(TICK);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("copying an original");

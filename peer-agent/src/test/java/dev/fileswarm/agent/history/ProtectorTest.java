@@ -212,8 +212,25 @@ class ProtectorTest {
         traffic = () -> bytes.addAndGet(1 << 20);
         assertThat(keptAfter(19)).isEmpty();
 
-        // Each look at the clock now takes a slice of work.
-        Clock slow = new Clock() {
+        protector = new Protector(originals, () -> Stream.of(holder), traffic, slowClock(), _ -> sleeps++);
+        sleeps = 0;
+        assertThat(keptAfter(20)).hasSize(3);
+        assertThat(sleeps).isEqualTo(20 + 3);
+    }
+
+    @Test
+    void the_copies_also_pause_in_a_short_lull_of_a_transfer() throws Exception {
+        for (String name : List.of("a", "b", "c")) add(name, 1, Need.ONLY_HERE);
+        protector = new Protector(originals, () -> Stream.of(holder), () -> 1 << 20, slowClock(), _ -> sleeps++);
+        sleeps = 0;
+
+        assertThat(keptAfter(2)).hasSize(3);
+        assertThat(sleeps).isEqualTo(2 + 3);
+    }
+
+    /** Each look at this clock takes a slice of work. */
+    private Clock slowClock() {
+        return new Clock() {
             @Override
             public long nanos() {
                 clock.advance(Duration.ofMillis(50));
@@ -225,9 +242,5 @@ class ProtectorTest {
                 return clock.now();
             }
         };
-        protector = new Protector(originals, () -> Stream.of(holder), traffic, slow, _ -> sleeps++);
-        sleeps = 0;
-        assertThat(keptAfter(20)).hasSize(3);
-        assertThat(sleeps).isEqualTo(20 + 3);
     }
 }
