@@ -54,6 +54,7 @@
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.14.1</axe-core.version>
+        <jfuse.version>0.7.3</jfuse.version>
         <qrcodegen.version>1.8.0</qrcodegen.version>
         <archunit.version>1.5.1</archunit.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -263,6 +264,21 @@
                 <groupId>software.amazon.awssdk</groupId>
                 <artifactId>url-connection-client</artifactId>
                 <version>${aws-sdk.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.cryptomator</groupId>
+                <artifactId>jfuse-api</artifactId>
+                <version>${jfuse.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.cryptomator</groupId>
+                <artifactId>jfuse-linux-amd64</artifactId>
+                <version>${jfuse.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.cryptomator</groupId>
+                <artifactId>jfuse-linux-aarch64</artifactId>
+                <version>${jfuse.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.nayuki</groupId>

@@ -89,6 +89,21 @@
             <artifactId>url-connection-client</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- jfuse is under the LGPL, so its jars must stay separate and unchanged. -->
+        <dependency>
+            <groupId>org.cryptomator</groupId>
+            <artifactId>jfuse-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.cryptomator</groupId>
+            <artifactId>jfuse-linux-amd64</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.cryptomator</groupId>
+            <artifactId>jfuse-linux-aarch64</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>io.nayuki</groupId>
             <artifactId>qrcodegen</artifactId>

@@ -52,6 +52,7 @@ public class ArchitectureTest {
             "push",
             "history",
             "download",
+            "mount",
             "bucket",
             "sync",
             "watch",
@@ -63,7 +64,7 @@ public class ArchitectureTest {
 
     /** The layers from {@code connectivity} to {@code watch}, which implement {@code service}. */
     private static final String FEATURES =
-            "connectivity people offer artifact folder push history download bucket sync watch";
+            "connectivity people offer artifact folder push history download mount bucket sync watch";
 
     /** The same order within {@code cli}, whose root package comes last. */
     private static final List<String> CLI_LAYERS =
@@ -109,6 +110,7 @@ public class ArchitectureTest {
             fleet.subscription.state                | content FEATURES base.time fleet.attach fleet.hook fleet.serving
             folder.working                          | folder.served
             bucket                                  | download
+            sync watch fleet gateway                | mount
             gateway huggingface                     | fleet bucket.archive bucket.s3 bucket.imports.prefix
             app.page app.localapi                   | tracker FEATURES fleet gateway huggingface
             cli                                     | swarm peer.wire peer.session
@@ -184,6 +186,16 @@ public class ArchitectureTest {
                         ROOT + ".bucket.s3..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("okhttp3..", "okio.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyMountsKnowFuse() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".mount")
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.cryptomator.jfuse.."))
                 .check(CLASSES);
     }
 

@@ -96,7 +96,7 @@ class DurableWritesArchitectureTest {
                                 "DiskFolder Intake Push Restorer SnapshotWriter Subtrees SyncFetches TreePlacement Displacement",
                                 "move content"),
                         entry(
-                                "ArtifactReader ChainIndexes ContentFolder FileHashes FormerIndexes OriginalStore PartFile StagingFolder"
+                                "ArtifactCache ArtifactReader ChainIndexes ContentFolder FileHashes FormerIndexes OriginalStore PartFile StagingFolder"
                                         + " TableFile UntouchedFiles",
                                 "keep caches and resume data"),
                         entry("LocalApiAddress RosterFile", "describe processes, which a power cut ends too"),

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.cli.command.agent.StopCommand;
 import dev.fileswarm.agent.cli.command.download.CancelCommand;
 import dev.fileswarm.agent.cli.command.download.DownloadsCommand;
 import dev.fileswarm.agent.cli.command.download.GetCommand;
+import dev.fileswarm.agent.cli.command.download.MountCommand;
 import dev.fileswarm.agent.cli.command.download.PauseCommand;
 import dev.fileswarm.agent.cli.command.download.ResumeCommand;
 import dev.fileswarm.agent.cli.command.download.WhyCommand;
@@ -113,6 +114,7 @@ final class Commands {
             LogoutCommand.class,
             LsCommand.class,
             MessageCommand.class,
+            MountCommand.class,
             OfferCommand.class,
             PageCommand.class,
             PathsCommand.class,

@@ -39,6 +39,7 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.mount.MountedFolders;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -211,6 +212,7 @@ public final class TreePublisher {
         ScanOptions listing = FolderScans.like(request.options())
                 .withRehash(request.has(Flag.REHASH))
                 .usingGitignore(request.usesGitignore());
+        MountedFolders.requireNone(Path.of(request.path()), listing, "pushed");
         history.recover(Path.of(request.path()), listener); // a file that is still displaced would count as deleted
         LocalFolder folder = folderOf(request);
         PushLookups lookups =

@@ -83,6 +83,8 @@ public interface AgentService {
     /** Folders that follow a tag. */
     SubscriptionsService subscriptions();
 
+    MountsService mounts();
+
     /** The HTTP gateway, which need not be running. */
     GatewayService gateway();
 

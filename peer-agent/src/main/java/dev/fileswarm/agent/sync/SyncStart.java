@@ -37,6 +37,7 @@ import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.service.mount.MountedFolders;
 import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Review;
@@ -161,6 +162,7 @@ final class SyncStart {
                     path.getParent() == null
                             ? "name a folder other than the root"
                             : "name the folder that has this file");
+        MountedFolders.requireNone(path, ScanOptions.DEFAULT, "synced");
         if (parts.publisher().isSubscribed(path))
             throw ErrorCode.FILE_REFUSED.exception(path + " belongs to a subscription", "choose another folder");
         for (WatchStatus other : others) {

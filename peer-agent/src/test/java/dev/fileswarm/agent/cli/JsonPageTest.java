@@ -144,7 +144,9 @@ class JsonPageTest {
             check(anna, "withdraw", notes.toString());
             check(anna, "writers", "model");
             check(anna, "readers", "model");
-            check(anna, "offer", model.resolve("weights").toString(), "--readers", "ben");
+            check(anna, "offer", model.resolve("weights").toString(), "--readers", "ben", "--allow", "public");
+            check(anna, "mount", "anna/model", folder.resolve("mounted").toString());
+            check(anna, "withdraw", folder.resolve("mounted").toString());
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
             try (StandInHub hub = new StandInHub()) {

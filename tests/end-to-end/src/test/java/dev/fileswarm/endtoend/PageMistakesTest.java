@@ -153,6 +153,28 @@ class PageMistakesTest {
     }
 
     @Test
+    @Tag("mounts")
+    void a_mount_on_a_folder_with_files_is_refused_and_can_be_corrected() throws IOException {
+        Path source = network.file("atlas/map.dat", 100, 11);
+        Path point = downloads.resolve("ann-atlas");
+        ann.run("push", source.getParent().toString()).expect(0);
+        browser.open(page + "browse/ann/atlas");
+        browser.click("button", "Mount");
+        fill("folder", source.getParent().toString() + Keys.ENTER);
+        browser.await(PROBLEM, "not an empty folder");
+
+        fill("folder", point.toString() + Keys.ENTER);
+        browser.await(ROW, "ann/atlas:v1");
+        browser.assertPresentable("agent-mounts");
+        assertThat(point.resolve("map.dat")).hasSameBinaryContentAs(source);
+
+        browser.click("button[aria-label^=Unmount]");
+        browser.confirm("Unmount");
+        browser.await("main", "No mounts");
+        assertThat(point).doesNotExist();
+    }
+
+    @Test
     void an_offer_with_a_mistyped_reader_keeps_the_chosen_files() throws IOException {
         Path letters = network.file("letters/chosen.txt", 100, 2).getParent();
         network.file("letters/other.txt", 100, 3);

@@ -25,6 +25,7 @@ import dev.fileswarm.agent.folder.served.ServedCopyChecks;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.WriterCleanup;
 import dev.fileswarm.agent.folder.working.OfferReview;
+import dev.fileswarm.agent.mount.Mounts;
 import dev.fileswarm.agent.offer.ContentNames;
 import dev.fileswarm.agent.offer.LeftOffers;
 import dev.fileswarm.agent.offer.OfferSync;
@@ -286,6 +287,7 @@ public final class Agent implements AgentService, AutoCloseable {
         jobs.becomeLongLived();
         services.subscriptions().start();
         watches().start(WatchTiming.STANDARD);
+        mounts().start(Mounts.PATIENCE);
         advertising.advertise();
         serveLeft();
     }
@@ -307,6 +309,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public boolean isLeftWithMore() {
         return leftOffers.areThere()
                 || jobs.hasBackgroundWork()
+                || mounts().hasAny()
                 || services.subscriptions().needsAgent();
     }
 
@@ -437,6 +440,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public Subscriptions subscriptions() {
         return services.subscriptions();
+    }
+
+    @Override
+    public Mounts mounts() {
+        return services.mounts();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.connectivity.Connectivity;
 import dev.fileswarm.agent.content.tree.displaced.Journals;
 import dev.fileswarm.agent.download.file.FileTarget;
 import dev.fileswarm.agent.download.job.JobManager;
+import dev.fileswarm.agent.download.ondemand.TreeReader;
 import dev.fileswarm.agent.download.partial.FormerFiles;
 import dev.fileswarm.agent.download.partial.UnfinishedFiles;
 import dev.fileswarm.agent.download.stream.StreamDownloads;
@@ -39,6 +40,7 @@ import dev.fileswarm.agent.history.link.GuestLinkSubjects;
 import dev.fileswarm.agent.history.restore.History;
 import dev.fileswarm.agent.history.restore.Restorer;
 import dev.fileswarm.agent.history.store.HistoryStore;
+import dev.fileswarm.agent.mount.Mounts;
 import dev.fileswarm.agent.peer.transfer.DownLine;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.Traffic;
@@ -70,7 +72,7 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** The parts of an agent that download: jobs, streams, trees, history, subscriptions and the gateway. */
+/** The parts of an agent that download: jobs, streams, trees, history, subscriptions, mounts and the gateway. */
 @NullMarked
 record DownloadServices(
         JobManager jobs,
@@ -79,6 +81,7 @@ record DownloadServices(
         History history,
         PushRecovery recovery,
         Subscriptions subscriptions,
+        Mounts mounts,
         Gateways gateways) {
 
     /** How the agent reaches the tracker and other peers. */
@@ -147,8 +150,9 @@ record DownloadServices(
         LostVersions lostVersions = opened.add(new LostVersions(network.tracker(), artifacts.lookup()));
         GuestLinkSubjects linkSubjects = new GuestLinkSubjects(links, artifacts.lookup(), network.tracker());
 
+        TreeReader.Parts reading = new TreeReader.Parts(transfers, indexes);
         StreamReaders readers = new StreamReaders(
-                transfers,
+                reading,
                 StoreFile.STREAMS.in(settings.file(HomeFile.STORE)),
                 settings.streamCacheBytes(),
                 settings.room());
@@ -248,6 +252,17 @@ record DownloadServices(
         network.feed().listen(watches.syncs()::on);
         artifacts.grants().onChange(_ -> subscriptions.events().on(new FeedEvent.ReadersChanged(null)));
 
+        Mounts mounts = opened.add(new Mounts(new Mounts.Parts(
+                settings.home(),
+                settings.room(),
+                reading,
+                artifacts,
+                tagEvents,
+                path -> publisher.isSubscribed(path)
+                        || watches.list().stream().anyMatch(kept -> path.startsWith(kept.path())),
+                log)));
+        storage.trees().countAsPrivate(mounts::privateCopies);
+
         Gateways.Parts parts = new Gateways.Parts(
                 network.tracker(),
                 network.people(),
@@ -262,6 +277,13 @@ record DownloadServices(
                 linkSubjects,
                 new UploadFolders(settings, storage.shares(), watches, subscriptions, log));
         return new DownloadServices(
-                jobs, streams, trees, history, recovery, subscriptions, opened.add(new Gateways(settings, parts)));
+                jobs,
+                streams,
+                trees,
+                history,
+                recovery,
+                subscriptions,
+                mounts,
+                opened.add(new Gateways(settings, parts)));
     }
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.download.ondemand.TreeReader;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.reader.LocalData;
 import dev.fileswarm.agent.download.stream.OnDemandTransfers;
@@ -199,6 +200,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     agent.room(),
                     settings.bounds().sources(),
                     swarm));
+            TreeReader files = opened.add(new TreeReader(
+                    reader,
+                    new TreeReader.Parts(parts.transfers(), parts.trees()),
+                    FetchOptions.givingUpAfter(reader.timeouts().firstByte().toSeconds()),
+                    folder.cachedFiles()));
             ServedArtifacts served = new ServedArtifacts(
                     parts.artifacts(),
                     parts.tracker().artifacts(),
@@ -206,7 +212,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     settings.privateArtifacts(),
                     TagReading.of(settings.released()));
             ArtifactReader artifacts =
-                    new ArtifactReader(served, reader, parts.indexes(), parts.trees(), parts.history(), parts.links());
+                    new ArtifactReader(served, files, parts.indexes(), parts.trees(), parts.history(), parts.links());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<PeerName> trusted = settings.trustedBy(agent.name());

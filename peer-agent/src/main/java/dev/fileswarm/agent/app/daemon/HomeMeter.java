@@ -45,9 +45,21 @@ public final class HomeMeter {
         this.home = RealPaths.ofOrSame(home);
         name("history", StoreFile.HISTORY);
         name("originals", StoreFile.ORIGINALS);
-        name("indexes", StoreFile.PUBLIC_TREES, StoreFile.PRIVATE_TREES, StoreFile.WORKING_COPIES, StoreFile.INDEXES);
+        name(
+                "indexes",
+                StoreFile.PUBLIC_TREES,
+                StoreFile.PRIVATE_TREES,
+                StoreFile.WORKING_COPIES,
+                StoreFile.INDEXES,
+                StoreFile.MOUNTS);
         name("syncs", StoreFile.SYNCS);
-        name("caches", StoreFile.STREAMS, StoreFile.GATEWAY, StoreFile.BUCKET_CACHE, StoreFile.TRANSIT);
+        name(
+                "caches",
+                StoreFile.STREAMS,
+                StoreFile.GATEWAY,
+                StoreFile.MOUNT_CACHE,
+                StoreFile.BUCKET_CACHE,
+                StoreFile.TRANSIT);
         kindsByFolder.put(HomeFile.IMPORTS.in(this.home), "imports");
         kindsByFolder.put(HomeFile.LOGS.in(this.home), "logs");
     }

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.folder.working.OfferReview;
 import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.SeedListener;
+import dev.fileswarm.agent.service.mount.MountedFolders;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 record Offering(Shares shares, OfferReview review, DuplicateIdentity duplicate) {
     OfferReport offer(OfferRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        for (String path : request.paths()) MountedFolders.requireNone(Path.of(path), ScanOptions.DEFAULT, "shared");
         OfferReport report = shares.offer(request, files -> review.enforce(request, files), listener);
         duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
+import dev.fileswarm.agent.service.mount.MountRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
@@ -87,6 +88,9 @@ record HandedPaths(
         if (argument instanceof PushRequest push)
             return push.reuse() == null ? List.of(push.path()) : List.of(push.path(), push.reuse());
         if (argument instanceof SyncRequest sync) return List.of(sync.path());
+        // The folder itself may be a dead mount.
+        if (argument instanceof MountRequest mount)
+            return List.of(mount.folder().resolveSibling("").toString());
         if (argument instanceof GuestLinkRequest link && link.upload() != null)
             return List.of(link.upload().folder());
         if (argument instanceof OfferRequest offer) return offer.paths();

@@ -82,6 +82,7 @@ public final class WebPage implements Extension {
         new SyncRoutes(agent, guard).addTo(api);
         new HistoryRoutes(agent, guard).addTo(api);
         new SubscriptionRoutes(agent.subscriptions(), guard).addTo(api);
+        new MountRoutes(agent, guard).addTo(api);
         new PeopleRoutes(agent.people(), monitor).addTo(api);
         new GuestLinkRoutes(agent.gateway(), gateway, guard).addTo(api);
     }

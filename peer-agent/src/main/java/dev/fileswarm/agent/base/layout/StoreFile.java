@@ -22,6 +22,8 @@ public enum StoreFile {
     STREAMS("streams"),
     PRIVATE_STREAMS("private-streams.json"),
     GATEWAY("gateway"),
+    MOUNTS("mounts"),
+    MOUNT_CACHE("mount-cache"),
     BUCKET_CACHE("bucket-cache"),
     TRANSIT("transit");
 

@@ -16,6 +16,10 @@ public record ByteSpan(long start, long end) {
         return new ByteSpan(layout.chunkOffset(chunk), layout.chunkOffset(chunk) + layout.chunkLength(chunk));
     }
 
+    public ByteSpan shifted(long bytes) {
+        return new ByteSpan(start + bytes, end + bytes);
+    }
+
     public long lengthBytes() {
         return end - start;
     }

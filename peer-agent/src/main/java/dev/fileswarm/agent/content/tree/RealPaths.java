@@ -44,7 +44,7 @@ public final class RealPaths {
         Path parent = path.getParent();
         return parent == null || Files.exists(path)
                 ? ofOrSame(path)
-                : ofOrSame(parent).resolve(path.getFileName());
+                : ofNearest(parent).resolve(path.getFileName());
     }
 
     /** Corrects the spelling of the last name only, which may be missing or a link. */

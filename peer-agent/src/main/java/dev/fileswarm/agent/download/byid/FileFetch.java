@@ -184,6 +184,24 @@ public final class FileFetch implements AutoCloseable {
         return false;
     }
 
+    /** Whether a machine that is online has all of a file. It waits only so long for further links. */
+    public boolean isHeldOnline(ContentId id, Duration patience) throws InterruptedException {
+        if (isListedAtALink(id)) return true;
+        swarm.awaitAllLinks(patience);
+        return isListedAtALink(id);
+    }
+
+    private boolean isListedAtALink(ContentId id) throws InterruptedException {
+        for (FileLink link : swarm.links()) {
+            try (FileLink.Answer answer = link.ask(FilesRequest.Kind.LIST, List.of(id))) {
+                if (answer.readFlag()) return true;
+            } catch (FileLink.Unanswered e) {
+                log.debug("{} has not listed {}: {}", link.peer().name(), id.shortForm(), e.getMessage());
+            }
+        }
+        return false;
+    }
+
     /** Saves the records of the history that each online member lends to this machine, and returns the files by member. */
     public Map<PeerName, Path> fetchHistories(Path folder, Duration patience) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + patience.toNanos();

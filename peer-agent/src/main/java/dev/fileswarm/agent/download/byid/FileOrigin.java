@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The artifact in which files are looked for.
  *
- * @param checkpoint the index of the chain's checkpoint, by which copies of an earlier version with a body are found; null if unknown
+ * @param checkpoint the index of a version with a body, such as a chain's checkpoint, by which its copies are found; null if unknown
  */
 public record FileOrigin(
         ArtifactId artifact, Scope scope, @Nullable ContentId checkpoint) {

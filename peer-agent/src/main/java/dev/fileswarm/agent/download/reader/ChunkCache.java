@@ -41,6 +41,8 @@ import org.slf4j.LoggerFactory;
  * <p>A reader pins the chunks that it is about to read. A pinned chunk is never evicted. A pinned chunk that is not stored
  * already counts towards the size, and is the {@linkplain #demand demand} that a download fills.
  *
+ * <p>The {@link CachedFiles} share the size and the order of eviction as <em>guests</em>.
+ *
  * <p>Files are renamed and deleted under the lock, so that the disk and the tables agree. They are read outside it.
  */
 final class ChunkCache {
@@ -49,20 +51,37 @@ final class ChunkCache {
     /** The allocation unit of most file systems. */
     private static final long PAGE_BYTES = 4_096;
 
+    /** Each takes about 300 bytes of memory. */
+    private static final long MAX_GUESTS = Runtime.getRuntime().maxMemory() / 2_000;
+
+    sealed interface Evictable {}
+
+    /** A file outside the cache's folder. It is never pinned. */
+    non-sealed interface Guest extends Evictable {
+        long sizeBytes();
+
+        /** Runs under the cache's lock. */
+        void delete();
+    }
+
     private final Path folder;
     private final Library library;
 
     @GuardedBy("this")
-    private final long configuredBytes;
+    private long configuredBytes;
 
     private final DiskRoom room;
 
     @GuardedBy("this")
     private final Map<ScopedContent, Entry> entries = new HashMap<>();
 
-    /** The stored chunks without a pin, least recently used first. */
+    /** The guests and the stored chunks without a pin, least recently used first. */
     @GuardedBy("this")
-    private final SequencedSet<Slot> evictable = new LinkedHashSet<>();
+    private final SequencedSet<Evictable> evictable = new LinkedHashSet<>();
+
+    /** In the same order. */
+    @GuardedBy("this")
+    private final SequencedSet<Guest> guests = new LinkedHashSet<>();
 
     @GuardedBy("this")
     private final Set<Slot> unrecordedUses = new HashSet<>();
@@ -127,6 +146,34 @@ final class ChunkCache {
             capacityBytes = configuredBytes;
         }
         evictExcess();
+    }
+
+    synchronized void resize(long bytes) {
+        configuredBytes = bytes;
+        fitToDisk();
+    }
+
+    synchronized void admit(Guest guest) {
+        usedBytes += guest.sizeBytes();
+        storedBytes += guest.sizeBytes();
+        guests.addLast(guest);
+        evictable.addLast(guest);
+        if (guests.size() > MAX_GUESTS) evict(guests.getFirst());
+        evictExcess();
+    }
+
+    synchronized void noteUse(Guest guest) {
+        if (!guests.contains(guest)) return;
+        guests.addLast(guest);
+        evictable.addLast(guest);
+    }
+
+    synchronized void evict(Guest guest) {
+        if (!guests.remove(guest)) return;
+        evictable.remove(guest);
+        usedBytes -= guest.sizeBytes();
+        storedBytes -= guest.sizeBytes();
+        guest.delete();
     }
 
     synchronized long capacityBytes() {
@@ -297,7 +344,7 @@ final class ChunkCache {
         if (hasWarnedOfDisk) return;
         hasWarnedOfDisk = true;
         log.warn(
-                "the disk of {} has room for a cache of {}, not {}, so it evicts earlier; free some space, or lower a gateway's cache size",
+                "the disk of {} has room for a cache of {}, not {}, so it evicts earlier; free some space, or lower --cache-size",
                 folder,
                 PlainFiles.size(capacityBytes),
                 PlainFiles.size(configuredBytes));
@@ -307,9 +354,13 @@ final class ChunkCache {
     private void evictExcess() {
         while (usedBytes > capacityBytes && !evictable.isEmpty()) {
             if (capacityBytes < configuredBytes) warnOfDiskOnce();
-            Slot slot = evictable.removeFirst();
-            deleteFile(slot);
-            remove(slot);
+            switch (evictable.removeFirst()) {
+                case Guest guest -> evict(guest);
+                case Slot slot -> {
+                    deleteFile(slot);
+                    remove(slot);
+                }
+            }
         }
     }
 
@@ -379,7 +430,7 @@ final class ChunkCache {
     }
 
     /** A chunk that is stored, pinned or both. Changed under the cache's lock, except for the two hints. */
-    private static final class Slot {
+    private static final class Slot implements Evictable {
         final Entry entry;
         final ChunkIndex chunk;
         final long sizeBytes;

@@ -34,7 +34,7 @@ final class Fetches implements AutoCloseable {
 
     /** Returns the download of a content, which is started unless it runs. */
     synchronized Fetch of(ScopedContent content) throws AgentException {
-        if (isClosed) throw ErrorCode.AGENT_ENDING.exception("the gateway is stopping", "");
+        if (isClosed) throw ErrorCode.AGENT_ENDING.exception("the gateway or the mount is stopping", "");
         Fetch known = running.get(content);
         if (known != null) return known;
         Fetch fetch = new Fetch(content, cache, scratchFolder);

@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Copies ranges of a content to a sink, waiting for each chunk until it is verified. Not thread-safe. */
 final class RangeReader {
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** Counts bytes by whether the agent held them when their copy began. */
     record Counters(LongAdder hitBytes, LongAdder missBytes) {}
 
@@ -67,6 +69,18 @@ final class RangeReader {
             if (position < endInChunk && window.moveTo(chunk, held))
                 fetches.of(content).wake();
             while (position < endInChunk) position = copyRun(position, endInChunk, buffer, sink);
+        }
+    }
+
+    /** Waits until the agent holds each chunk of the next range. */
+    void fetch(ByteSpan span) throws AgentException, IOException, InterruptedException {
+        ByteBuffer block = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
+        for (int number : span.chunks(layout).toArray()) {
+            if (Thread.interrupted()) throw new InterruptedException("fetching " + content);
+            ChunkIndex chunk = new ChunkIndex(number);
+            ChunkSet held = local.held();
+            if (window.moveTo(chunk, held)) fetches.of(content).wake();
+            if (!held.contains(chunk)) awaitAndRead(new BlockRun(chunk, 0, 1), block);
         }
     }
 
@@ -136,8 +150,9 @@ final class RangeReader {
                 Fetch fetch = fetches.of(content);
                 fetch.wake();
                 long idleNanos = Math.min(System.nanoTime() - gainedNanos, fetch.idleNanos());
-                if (idleNanos >= timeoutNanos) throw noSource(fetch);
-                if (changes.tryAcquire(timeoutNanos - idleNanos, TimeUnit.NANOSECONDS)) changes.drainPermits();
+                if (idleNanos >= timeoutNanos || fallback.hasBetterSource()) throw noSource(fetch);
+                if (changes.tryAcquire(Math.min(timeoutNanos - idleNanos, MAX_WAIT_NANOS), TimeUnit.NANOSECONDS))
+                    changes.drainPermits();
                 if (tryRead(run, buffer)) return;
                 fetch.requireNoFailure();
                 int heldBefore = heldChunks;

@@ -5,7 +5,6 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.ModeLimits;
-import dev.fileswarm.agent.download.byid.FileReader;
 import dev.fileswarm.agent.download.transfer.JobControl;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.tree.FileProgress;
@@ -97,10 +96,9 @@ public final class StreamDownloads {
                     ? null
                     : new TarOutput(index, download.filter(), request.fileName(), limits::of, out);
             AgentListener counting = files.addTo(listener, () -> tar == null ? 0 : tar.writtenFiles());
-            FileReader byId = download.id().isChange()
-                    ? indexes.chains().readFiles(request.tree(), lease.index(), request.options())
-                    : null;
-            FetchReport report = new StreamWriter(request, spans, byId, tar == null ? out : tar).run(readers, counting);
+            StreamWriter.Version version = new StreamWriter.Version(download, lease.index());
+            FetchReport report =
+                    new StreamWriter(request, spans, version, tar == null ? out : tar).run(readers, counting);
             if (tar != null) tar.finish();
             return report.ofTree(Path.of("-"), download.report(files, index));
         } catch (AgentException e) {

@@ -4,9 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.download.ondemand.TreeReader;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.reader.LocalData;
-import dev.fileswarm.agent.download.transfer.Transfers;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the streams of one content a common {@link ContentReader}, whose cache lasts as long as they do. Thread-safe. */
+/** Gives the streams of one content a common {@link TreeReader}, whose cache lasts as long as they do. Thread-safe. */
 @NullMarked
 public final class StreamReaders {
     /** A stream reads ahead by a quarter of this. */
@@ -31,17 +31,17 @@ public final class StreamReaders {
 
     private record Key(ScopedContent content, FetchOptions options) {}
 
-    private record Shared(ContentReader reader, Path folder, List<AgentListener> listeners) {}
+    private record Shared(TreeReader reader, Path folder, List<AgentListener> listeners) {}
 
     /** One stream's use of a reader. */
-    record Lease(ContentReader reader, Runnable release) implements AutoCloseable {
+    record Lease(TreeReader reader, Runnable release) implements AutoCloseable {
         @Override
         public void close() {
             release.run();
         }
     }
 
-    private final Transfers transfers;
+    private final TreeReader.Parts parts;
     private final Path root;
     private final long cacheBytes;
     private final DiskRoom room;
@@ -50,8 +50,8 @@ public final class StreamReaders {
     private final Map<Key, Shared> open = new HashMap<>();
 
     /** Deletes what an earlier run has left in the folder. */
-    public StreamReaders(Transfers transfers, Path root, long cacheBytes, DiskRoom room) {
-        this.transfers = transfers;
+    public StreamReaders(TreeReader.Parts parts, Path root, long cacheBytes, DiskRoom room) {
+        this.parts = parts;
         this.root = root;
         this.cacheBytes = cacheBytes;
         this.room = room;
@@ -71,9 +71,9 @@ public final class StreamReaders {
     private Shared create(FetchOptions options) throws IOException {
         List<AgentListener> listeners = new CopyOnWriteArrayList<>();
         ContentReader.Swarm swarm = new ContentReader.Swarm(
-                transfers.library(),
+                parts.transfers().library(),
                 options.from() == null ? LocalData.Use.VERIFIED : LocalData.Use.IGNORED,
-                new OnDemandTransfers(transfers, options),
+                new OnDemandTransfers(parts.transfers(), options),
                 event -> listeners.forEach(listener -> listener.on(event)));
         Path folder = Files.createTempDirectory(Files.createDirectories(root), "stream");
         // The download itself gives up as the options say.
@@ -85,7 +85,7 @@ public final class StreamReaders {
                 room,
                 ContentReader.Timeouts.NONE,
                 swarm);
-        return new Shared(reader, folder, listeners);
+        return new Shared(new TreeReader(reader, parts, options, /* folder= */ null), folder, listeners);
     }
 
     private void release(Key key, Shared shared, AgentListener listener) {
@@ -95,6 +95,7 @@ public final class StreamReaders {
             open.remove(key);
         }
         shared.reader().close();
+        shared.reader().contents().close();
         delete(shared.folder());
     }
 

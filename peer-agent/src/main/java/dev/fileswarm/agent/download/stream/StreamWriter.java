@@ -2,9 +2,11 @@ package dev.fileswarm.agent.download.stream;
 
 import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
-import dev.fileswarm.agent.download.byid.FileReader;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.download.ondemand.TreeReader;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.transfer.FetchReports;
+import dev.fileswarm.agent.download.tree.TreeDownload;
 import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -36,11 +38,14 @@ final class StreamWriter {
     private static final long PROGRESS_MILLIS = 250;
     private static final int PIECE_BYTES = 256 << 10;
 
+    /** A version, and the index of all of it. */
+    record Version(TreeDownload download, TreeIndex whole) {}
+
     private final FetchRequest request;
     private final List<ByteSpan> spans;
 
-    /** Null unless the spans are those of a version without a body. */
-    private final @Nullable FileReader byId;
+    /** Null unless the spans are those of a version. */
+    private final @Nullable Version version;
 
     private final OutputStream out;
     private final long totalBytes;
@@ -52,10 +57,10 @@ final class StreamWriter {
     private volatile boolean isWriting;
     private volatile int lastByte;
 
-    StreamWriter(FetchRequest request, List<ByteSpan> spans, @Nullable FileReader byId, OutputStream out) {
+    StreamWriter(FetchRequest request, List<ByteSpan> spans, @Nullable Version version, OutputStream out) {
         this.request = request;
         this.spans = spans;
-        this.byId = byId;
+        this.version = version;
         this.out = out;
         this.totalBytes = spans.stream().mapToLong(ByteSpan::lengthBytes).sum();
     }
@@ -87,10 +92,10 @@ final class StreamWriter {
         }
     }
 
-    private DownloadSummary copy(ContentReader reader) throws AgentException, IOException, InterruptedException {
+    private DownloadSummary copy(TreeReader reader) throws AgentException, IOException, InterruptedException {
         try {
-            if (byId == null) reader.copy(request.scopedContent(), spans, this::write);
-            else byId.copy(reader, spans, (_, _) -> false, this::write);
+            if (version == null) reader.contents().copy(request.scopedContent(), spans, this::write);
+            else reader.open(version.download(), version.whole()).copy(spans, ContentReader.Fallback.NONE, this::write);
             isWriting = true;
             out.flush();
         } catch (IOException e) {
@@ -98,7 +103,7 @@ final class StreamWriter {
             throw ErrorCode.OUTPUT_CLOSED.exception(
                     "the output was closed before all was written: " + e.getMessage(), "");
         }
-        return reader.finishDownloads().after(byId == null ? DownloadSummary.NOTHING : byId.fetched());
+        return reader.finishDownloads();
     }
 
     private void write(ByteBuffer bytes) throws IOException {
@@ -138,8 +143,9 @@ final class StreamWriter {
 
     private FetchReport report(DownloadSummary fetched) {
         ContentId content = request.contentId();
-        ChunkSet chunks = byId == null ? ChunkSet.none(content.chunkCount()) : ChunkSet.all(content.chunkCount());
-        if (byId == null)
+        boolean isChange = version != null && version.download().id().isChange();
+        ChunkSet chunks = isChange ? ChunkSet.all(content.chunkCount()) : ChunkSet.none(content.chunkCount());
+        if (!isChange)
             spans.forEach(span ->
                     span.chunks(content.layout()).mapToObj(ChunkIndex::new).forEach(chunks::add));
         boolean hasLastByte = !spans.isEmpty() && spans.getLast().end() == content.sizeBytes();

@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.download.tree;
 
-import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.download.byid.FileFetch;
 import dev.fileswarm.agent.download.byid.FileOrigin;
-import dev.fileswarm.agent.download.byid.FileReader;
 import dev.fileswarm.agent.download.transfer.Transfers;
 import dev.fileswarm.agent.folder.served.MetadataSource;
 import dev.fileswarm.agent.push.ChainReader;
@@ -118,7 +116,11 @@ public final class ChainVersions implements ChainReader {
         }
     }
 
-    private FileOrigin originOf(TreeRequest version) {
+    /** Where the files of any version are looked for by their ids. */
+    public FileOrigin originOf(TreeRequest version) {
+        if (!version.id().isChange())
+            return new FileOrigin(
+                    version.artifact(), version.scope(), version.id().index());
         ChainPosition.Checkpoint checkpoint = findCheckpoint(version);
         // Only a checkpoint without an annex is a version that other machines may hold with its body.
         return new FileOrigin(
@@ -129,12 +131,11 @@ public final class ChainVersions implements ChainReader {
 
     /** Begins to fetch the files of a version that is a change. */
     FileFetch fetchFiles(TreeDownload download) {
-        return new FileFetch(transfers, hashes, originOf(download.tree()), download.options());
+        return fetchFiles(originOf(download.tree()), download.options());
     }
 
-    /** Reads the files of a version that is a change. */
-    public FileReader readFiles(TreeRequest version, TreeIndex whole, FetchOptions options) {
-        return new FileReader(transfers, hashes, originOf(version), options, whole);
+    public FileFetch fetchFiles(FileOrigin origin, FetchOptions options) {
+        return new FileFetch(transfers, hashes, origin, options);
     }
 
     private static TreeRequest requestOf(ArtifactVersion version) throws AgentException {

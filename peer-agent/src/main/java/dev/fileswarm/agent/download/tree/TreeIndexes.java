@@ -71,7 +71,7 @@ public final class TreeIndexes {
     }
 
     /** Where the index is once it has been fetched. */
-    Path fileOf(TreeRequest version) {
+    public Path fileOf(TreeRequest version) {
         return cache.fileOf(version);
     }
 

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ public final class SharedTrees implements AutoCloseable {
     private final KeyedLock<String> folderLocks = new KeyedLock<>();
     private final WorkingCopies workingCopies;
     private final WorkingCopyRecorder recorder;
+    private volatile Supplier<List<PrivateFolders.Holder>> privateMounts = List::of;
     private volatile Runnable pushListener = () -> {};
 
     public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, WorkBudget work, AgentLog notices) {
@@ -216,15 +219,20 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Returns the private copies. */
     public List<PrivateFolders.Holder> privateCopies() {
-        return served.stream()
+        Stream<PrivateFolders.Holder> whole = served.stream()
                 .filter(tree -> tree.copy().scope().isPrivate())
                 .map(tree -> new PrivateFolders.Holder(
                         tree.copy().artifact(),
                         tree.copy().version(),
                         Path.of(tree.copy().path()),
                         tree.folder().metadata(),
-                        tree.copy().selection()))
-                .toList();
+                        tree.copy().selection()));
+        return Stream.concat(whole, privateMounts.get().stream()).toList();
+    }
+
+    /** Makes mounts count among the {@link #privateCopies}, so that a review knows the files that were copied out of them. */
+    public void countAsPrivate(Supplier<List<PrivateFolders.Holder>> mounts) {
+        privateMounts = mounts;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.DurableFiles;
+import dev.fileswarm.agent.download.ondemand.TreeReader;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.download.tree.TreeDownload;
 import dev.fileswarm.agent.download.tree.TreeIndexes;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves references and opens their trees for routes. Thread-safe. */
 public final class ArtifactReader {
     private final ServedArtifacts artifacts;
+    private final TreeReader files;
     private final ContentReader reader;
     private final IndexCache indexes;
     private final TreeIndexes trees;
@@ -46,13 +48,14 @@ public final class ArtifactReader {
 
     public ArtifactReader(
             ServedArtifacts artifacts,
-            ContentReader reader,
+            TreeReader files,
             IndexCache indexes,
             TreeIndexes trees,
             Restorer history,
             GuestLinkStore links) {
         this.artifacts = artifacts;
-        this.reader = reader;
+        this.files = files;
+        this.reader = files.contents();
         this.indexes = indexes;
         this.trees = trees;
         this.history = history;
@@ -111,25 +114,23 @@ public final class ArtifactReader {
         ScopedContent body = bodyOf(version);
         TreeRequest tree = requestFor(version);
         boolean wasHeld = reader.holds(body);
-        if (version.tree().isChange()) {
-            FetchOptions options =
-                    FetchOptions.givingUpAfter(reader.timeouts().firstByte().toSeconds());
-            IndexCache.Lease derived = trees.open(TreeDownload.of(version, options), _ -> {});
-            SupersededFiles kept = new SupersededFiles(history, tree, derived.index(), isPinned, wasHeld);
-            return new OpenTree(
-                    version,
-                    derived.index(),
-                    derived,
-                    () -> {},
-                    new TreeBody(body, reader, kept, trees.chains().readFiles(tree, derived.index(), options)));
-        }
-        IndexCache.Lease lease = indexes.open(tree, body.id(), file -> {
-            if (!isPinned.getAsBoolean() || !history.restoreIndex(tree, file)) load(index, file);
-        });
-        SupersededFiles superseded = new SupersededFiles(history, tree, lease.index(), isPinned, wasHeld);
+        TreeDownload download = TreeDownload.of(
+                version,
+                FetchOptions.givingUpAfter(reader.timeouts().firstByte().toSeconds()));
+        boolean isChange = version.tree().isChange();
+        IndexCache.Lease lease = isChange
+                ? trees.open(download, _ -> {})
+                : indexes.open(tree, body.id(), file -> {
+                    if (!isPinned.getAsBoolean() || !history.restoreIndex(tree, file)) load(index, file);
+                });
         // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
         return new OpenTree(
-                version, lease.index(), lease, reader.retain(index), new TreeBody(body, reader, superseded, null));
+                version,
+                lease.index(),
+                lease,
+                isChange ? () -> {} : reader.retain(index),
+                files.open(download, lease.index()),
+                new SupersededFiles(history, tree, lease.index(), isPinned, wasHeld));
     }
 
     /** See {@link SupersededFiles#findObstacleToPinning}. */

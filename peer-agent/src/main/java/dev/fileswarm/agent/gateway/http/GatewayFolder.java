@@ -64,6 +64,11 @@ public final class GatewayFolder {
         return created("cache");
     }
 
+    /** The part of the cache that is kept by artifact. */
+    public Path cachedFiles() {
+        return path.resolve("files");
+    }
+
     public Path incoming() {
         return path.resolve("incoming");
     }

@@ -4,8 +4,10 @@ import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.download.ondemand.TreeBody;
 import dev.fileswarm.agent.download.reader.ContentReader;
 import dev.fileswarm.agent.folder.served.IndexCache;
+import dev.fileswarm.agent.history.restore.SupersededFiles;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
@@ -26,18 +28,21 @@ public final class OpenTree implements AutoCloseable {
     private final IndexCache.Lease lease;
     private final ContentReader.Retention cachedIndex;
     private final TreeBody body;
+    private final SupersededFiles superseded;
 
     OpenTree(
             ArtifactVersion version,
             TreeIndex index,
             IndexCache.Lease lease,
             ContentReader.Retention cachedIndex,
-            TreeBody body) {
+            TreeBody body,
+            SupersededFiles superseded) {
         this.version = version;
         this.index = index;
         this.lease = lease;
         this.cachedIndex = cachedIndex;
         this.body = body;
+        this.superseded = superseded;
     }
 
     public ArtifactVersion version() {
@@ -50,7 +55,8 @@ public final class OpenTree implements AutoCloseable {
 
     /** The same tree, of which only the file or folder at a path is visible. It needs no closing of its own. */
     OpenTree at(String path) throws AgentException {
-        return new OpenTree(version, TreeProblems.viewAt(index, path, version.reference()), lease, cachedIndex, body);
+        return new OpenTree(
+                version, TreeProblems.viewAt(index, path, version.reference()), lease, cachedIndex, body, superseded);
     }
 
     /** Returns the file or folder at a path, following links as long as they stay inside the tree. The root's path is empty. */
@@ -103,19 +109,24 @@ public final class OpenTree implements AutoCloseable {
     /** The same for a range of the body. */
     void copy(long offset, long lengthBytes, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
-        if (lengthBytes > 0) body.copy(List.of(new ByteSpan(offset, offset + lengthBytes)), sink);
+        if (lengthBytes > 0) copy(List.of(new ByteSpan(offset, offset + lengthBytes)), sink);
+    }
+
+    /** The same for ascending ranges. What the agent no longer serves comes from its history, if that is allowed. */
+    void copy(List<ByteSpan> spans, ContentReader.Sink sink) throws AgentException, IOException, InterruptedException {
+        body.copy(spans, superseded::read, sink);
     }
 
     /** Answers with a folder of this tree as a tar archive. */
     void sendTar(Exchange exchange, TreeEntry.Folder folder, Instant modified)
             throws AgentException, IOException, InterruptedException {
-        new TarDownload(version, index(), folder, modified).send(exchange, body);
+        new TarDownload(version, index(), folder, modified).send(exchange, this);
     }
 
     @Override
     public void close() {
         cachedIndex.close();
         lease.close();
-        body.superseded().close();
+        superseded.close();
     }
 }

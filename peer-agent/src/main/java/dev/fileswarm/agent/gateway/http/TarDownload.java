@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** A folder of a tree as a tar archive, with the entries that {@code fileswarm get -o -} would write. */
 record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder folder, Instant modified) {
-    void send(Exchange exchange, TreeBody body) throws AgentException, IOException, InterruptedException {
+    void send(Exchange exchange, OpenTree tree) throws AgentException, IOException, InterruptedException {
         requireNoOutsideLink();
         // Weak, because the archive's entries get the time of the request.
         if (new Validators("W/\"" + version.tree() + "\"", modified).answerIfNotModified(exchange)) {
@@ -38,7 +38,7 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
         String topFolder = index.rootPath().isEmpty() ? version.name().toString() : TreePaths.name(index.rootPath());
         try {
             TarOutput tar = new TarOutput(index, filter, topFolder, exchange.body());
-            body.copy(filter.spansOf(index), Channels.newChannel(tar)::write);
+            tree.copy(filter.spansOf(index), Channels.newChannel(tar)::write);
             tar.finish();
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, version.reference());

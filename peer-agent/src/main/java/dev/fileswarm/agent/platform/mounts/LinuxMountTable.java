@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,9 +19,15 @@ record LinuxMountTable(Set<String> points) implements MountTable {
 
     /** Empty without Linux's {@code /proc}. */
     static MountTable read() {
+        return read(_ -> true);
+    }
+
+    /** The same for the file systems of some types. */
+    static LinuxMountTable read(Predicate<String> hasType) {
         try {
             return new LinuxMountTable(new String(Files.readAllBytes(FILE), StandardCharsets.UTF_8)
                     .lines()
+                    .filter(line -> hasType.test(typeIn(line)))
                     .map(line -> line.split(" ", -1))
                     .filter(fields -> fields.length > POINT_FIELD)
                     .map(fields -> unescape(fields[POINT_FIELD]))
@@ -28,6 +35,10 @@ record LinuxMountTable(Set<String> points) implements MountTable {
         } catch (IOException e) {
             return new LinuxMountTable(Set.of());
         }
+    }
+
+    private static String typeIn(String line) {
+        return line.substring(line.indexOf(" - ") + 1).split(" ", 3)[1];
     }
 
     private static String unescape(String field) {

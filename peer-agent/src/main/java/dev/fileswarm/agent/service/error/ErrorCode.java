@@ -196,6 +196,7 @@ public enum ErrorCode {
             Kind.FAILED,
             "The tag or the version belongs to a [chain of changes](artifacts.md#chains-of-changes), which does not allow that"),
     NO_PREVIOUS_VERSION(Kind.FAILED, "`rollback` has no [version to go back to](rollouts.md#rolling-back)"),
+    MOUNT_FAILED(Kind.FAILED, "The folder cannot be [mounted](mounts.md), or is not mounted"),
     GATEWAY_NOT_RUNNING(Kind.FAILED, "`link` needs this home's agent to run the gateway"),
 
     // Imports

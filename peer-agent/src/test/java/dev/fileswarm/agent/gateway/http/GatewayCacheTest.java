@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -120,6 +121,29 @@ class GatewayCacheTest {
 
     private long receivedBytes() throws Exception {
         return agents.agent("ben").traffic().downBytes();
+    }
+
+    @Test
+    void fetchesASmallFileAloneAndNoFileAgainForANewVersion() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("photos"));
+        Map<String, byte[]> files = Map.of("film", randomBytes(++seed, 3 * MIB), "photo", randomBytes(++seed, 20_000));
+        for (String name : files.keySet()) Files.write(source.resolve(name), files.get(name));
+        agents.push(source, "photos");
+        startGateway(64 * MIB, PATIENT);
+        long before = receivedBytes();
+        assertThat(gateway.get("/artifacts/anna/photos/v1/photo").body()).isEqualTo(files.get("photo"));
+        assertThat(receivedBytes() - before).isLessThan(CHUNK / 4);
+        assertThat(gateway.get("/artifacts/anna/photos/v1/film").body()).hasSize(3 * MIB);
+
+        Files.write(source.resolve("added"), randomBytes(++seed, 123_456));
+        agents.push(source, "photos");
+        before = receivedBytes();
+
+        for (String name : files.keySet())
+            assertThat(Arrays.mismatch(
+                            gateway.get("/artifacts/anna/photos/v2/" + name).body(), files.get(name)))
+                    .isEqualTo(-1);
+        assertThat(receivedBytes() - before).isLessThan(10_000);
     }
 
     @Test

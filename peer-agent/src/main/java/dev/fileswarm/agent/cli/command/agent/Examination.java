@@ -74,6 +74,7 @@ final class Examination {
         look("ports", () -> ports(isSignedIn ? tracker[0] : null));
         look("disk", this::disk);
         findings.addAll(PlatformCheck.current().findings());
+        PlatformCheck.current().ofFuse().ifPresent(findings::add);
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) {
             checkKeys(tracker[0]);
             checkQuotas();

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Platform;
+import dev.fileswarm.agent.platform.mounts.FuseSetup;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.tracker.http.ConnectFailures;
 import java.util.ArrayList;
@@ -69,6 +70,14 @@ record PlatformCheck(Platform platform, FileUsage usage) {
                 findings.add(Finding.caution(GUARD, gap.what(), gap.why(), gap.whatToTry()));
         }
         return findings;
+    }
+
+    /** Only {@code mount} needs FUSE, and only Linux can have it. */
+    Optional<Finding> ofFuse() {
+        if (!platform.has(Ability.MOUNT_TABLE)) return Optional.empty();
+        return Optional.of(FuseSetup.findLack()
+                .map(lack -> Finding.caution("fuse", "the command mount does not work here", lack.why(), lack.remedy()))
+                .orElseGet(() -> Finding.fine("fuse", "installed, so folders can be mounted")));
     }
 
     /** For an agent whose tracker this command has just reached. macOS allows that to a terminal, and can deny it to a service. */

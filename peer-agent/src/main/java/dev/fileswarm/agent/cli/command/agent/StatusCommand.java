@@ -9,6 +9,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.cli.access.MountRows;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.access.WatchReport;
@@ -93,8 +94,17 @@ public final class StatusCommand extends Command {
         printHistory(agent, fields);
         fields.putAll(watches.print(
                 output(), status.trackerState().equals(AgentStatus.CONNECTED) ? watches.members(agent) : Map.of()));
+        printMounts(agent, fields);
         // Counting would wait for the tracker's first answer.
         if (!output().isJson() && !status.trackerState().equals(AgentStatus.SIGNING_IN)) noteUnread(agent);
+    }
+
+    private void printMounts(AgentService agent, Map<String, Object> fields) throws IOException {
+        try {
+            new MountRows(invocation()).print(agent.mounts().list(), fields);
+        } catch (AgentException | AgentEndedException | ConnectException e) {
+            // It has just ended.
+        }
     }
 
     private void noteUnread(AgentService agent) throws IOException {
@@ -172,6 +182,8 @@ public final class StatusCommand extends Command {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("running", false);
         fields.put("home", home().folder());
+        MountRows mounts = new MountRows(invocation());
+        mounts.print(mounts.withoutAgent(), fields);
         storedHistory().filter(usage -> usage.since() != null).ifPresent(usage -> {
             fields.put("history", RecordFields.of(usage));
             printHistory(usage);

@@ -18,7 +18,8 @@ enum HelpTopic {
     ROLLOUTS(
             "Keep machines at a version, with canaries and rollbacks",
             "subscribe subscriptions unsubscribe attach rollout rollback"),
-    TRANSFERS("Download, pause, limit and verify", "get downloads why pause resume cancel limit verify id"),
+    TRANSFERS(
+            "Download, mount, pause, limit and verify", "get mount downloads why pause resume cancel limit verify id"),
     FILES("Offer and find single files", "offer seed shares withdraw setdir list search search-file search-chunk"),
     WEB("Use Fileswarm from a browser or over HTTP", "page gateway link"),
     CHAT("Find, message and block other machines", "who message broadcast inbox private block unblock blocks"),

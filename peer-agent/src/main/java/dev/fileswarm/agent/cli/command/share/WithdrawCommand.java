@@ -3,8 +3,10 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.app.daemon.KeptFolders;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.MountRows;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -22,6 +24,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.gateway.GuestLink;
+import dev.fileswarm.agent.service.mount.MountStatus;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
@@ -51,14 +54,15 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "withdraw",
-        description = "Stop sharing files or artifacts, or revoke links",
+        description = "Stop sharing files or artifacts, end mounts, or revoke links",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, and their watch, sync or links for guests end. A snapshot is deleted, unless it is the only copy of its version. An unfinished download is cancelled, and its data is kept.",
+            "Applies to the folder of a mount, and to anything that \"fileswarm shares\" lists. The files stay on disk, and their watch, sync or links for guests end. A snapshot is deleted, unless it is the only copy of its version. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
             "  fileswarm withdraw anna/model",
+            "  fileswarm withdraw /data/birds",
             "  fileswarm withdraw ~/datasets/a.csv"
         })
 public final class WithdrawCommand extends Command {
@@ -81,6 +85,9 @@ public final class WithdrawCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (files.stream().anyMatch(GuestLink::isNamedBy)) return revokeLinks();
+        List<String> mounts = new ArrayList<>();
+        for (String word : files) new MountRows(invocation()).namedBy(word).ifPresent(mounts::add);
+        if (!mounts.isEmpty()) return endMounts(mounts);
         GuestLinkRows links = GuestLinkRows.read(invocation());
         Map<String, Object> fields = new LinkedHashMap<>();
         List<String> erased = forget ? eraseHistory() : List.of();
@@ -96,6 +103,19 @@ public final class WithdrawCommand extends Command {
         if (!withdrawn.isEmpty()) requireNoneServed(withdrawn);
         fields.put("withdrawn", withdrawn.stream().map(RecordFields::of).toList());
         output().result(fields);
+        return ExitStatus.OK;
+    }
+
+    private ExitStatus endMounts(List<String> paths) throws IOException, AgentException, InterruptedException {
+        if (forget || paths.size() < files.size())
+            throw CommandFailure.usage(
+                    "mounts cannot be combined with files or --forget", "end them with a command of their own");
+        List<String> ended = paths.stream().distinct().toList();
+        for (String path : ended) {
+            MountStatus mount = agent().start().mounts().unmount(path);
+            output().done(Printable.escaped("unmounted " + mount.subject() + " from " + path));
+        }
+        output().result(Map.of("withdrawn", List.of(), "revoked", List.of(), "unmounted", ended));
         return ExitStatus.OK;
     }
 

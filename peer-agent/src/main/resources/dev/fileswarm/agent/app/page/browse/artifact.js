@@ -20,6 +20,7 @@ import { Availability, Versions, joinVersions, tagsOf } from '/page/browse/versi
 import { WritersDialog } from '/page/browse/writers.js';
 import { DeletedFiles } from '/page/history/deleted.js';
 import { useHeld } from '/page/history/held.js';
+import { MountDialog } from '/page/sharing/mounts.js';
 import { isRoot } from '/page/sharing/publish.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
 import { JoinDialog, syncOf } from '/page/sync/start.js';
@@ -36,6 +37,7 @@ export function ArtifactView({ owner, name }) {
   const agent = useAgent();
   const { params } = useRoute();
   const [isSubscribing, setSubscribing] = useState(false);
+  const [isMounting, setMounting] = useState(false);
   const [isJoining, setJoining] = useState(false);
   const [showsWriters, setShowsWriters] = useState(false);
   const artifact = `${owner}/${name}`;
@@ -88,6 +90,7 @@ export function ArtifactView({ owner, name }) {
       ${isOwn && data && html`<${RemoveButton} version=${version} versions=${data.versions} tags=${tags} refresh=${() => Promise.all([refresh(), refreshHeld()])} />`}
       ${sync ? html`<a class="button" href=${folderLink(sync)}>Synced here</a>` : html`<button type="button" onClick=${() => setJoining(true)}>Sync</button>`}
       ${!sync && html`<button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>`}
+      ${version.isListed && html`<button type="button" onClick=${() => setMounting(true)}>Mount</button>`}
       ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}
     <//>
     <${Readers} artifact=${artifact} owner=${version.owner} />
@@ -113,6 +116,7 @@ export function ArtifactView({ owner, name }) {
     />`}
     ${showsWriters && html`<${WritersDialog} artifact=${artifact} onClose=${() => setShowsWriters(false)} />`}
     ${isJoining && html`<${JoinDialog} invitation=${invitation} onClose=${() => setJoining(false)} />`}
+    ${isMounting && html`<${MountDialog} reference=${isLatest ? artifact : item.reference} onClose=${() => setMounting(false)} />`}
     ${isSubscribing && html`<${SubscribeDialog} reference=${artifact} onClose=${() => setSubscribing(false)} />`}
   <//>`;
 }

@@ -1,4 +1,4 @@
-// The Sharing view: everything that this machine serves, and its subscriptions.
+// The Sharing view: everything that this machine serves, its subscriptions and its mounts.
 
 import { ActionButton } from '/kit/action.js';
 import { abridge, count, size } from '/kit/format.js';
@@ -20,6 +20,7 @@ import { ShareButtons } from '/page/browse/share.js';
 import { RequestFilesDialog } from '/page/links/create.js';
 import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
+import { Mounts } from '/page/sharing/mounts.js';
 import { OfferDialog } from '/page/sharing/offer.js';
 import { PushDialog, targetOf } from '/page/sharing/publish.js';
 import { chooseWithdrawn, wordsFor } from '/page/sharing/stop.js';
@@ -44,10 +45,11 @@ export function SharingView({ tab }) {
   const [dialog, setDialog] = useState(/** @type {?{type: Function, copy?: WorkingCopy}} */ (null));
   const { watches } = useAgent();
   const totals = useMemo(() => data && totalsOf(data, watches), [data, watches.map((watch) => `${watch.artifact} ${watch.sync}`).join()]);
-  const showsSubscriptions = tab === 'subscriptions';
+  const OtherTab = tab === 'subscriptions' ? Subscriptions : tab === 'mounts' ? Mounts : null;
   const tabs = [
-    { label: 'Shared', href: href(['sharing']), current: !showsSubscriptions },
-    { label: 'Subscriptions', href: href(['sharing', 'subscriptions']), current: showsSubscriptions },
+    { label: 'Shared', href: href(['sharing']), current: !OtherTab },
+    { label: 'Subscriptions', href: href(['sharing', 'subscriptions']), current: tab === 'subscriptions' },
+    { label: 'Mounts', href: href(['sharing', 'mounts']), current: tab === 'mounts' },
   ];
   function close() {
     setDialog(null);
@@ -63,7 +65,7 @@ export function SharingView({ tab }) {
       <${ShareFolderButton} />
     <//>
     <${Tabs} label="Sharing" items=${tabs} />
-    ${showsSubscriptions ? html`<${Subscriptions} />` : shared}
+    ${OtherTab ? html`<${OtherTab} />` : shared}
     ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${update} onClose=${close} />`}
   `;
 }
