@@ -71,7 +71,7 @@ class FolderCommandsTest {
     @Test
     void list_marks_a_private_version_except_in_a_pipe() {
         AgentHomes.succeed(anna, "push", source.toString(), name + "-open");
-        AgentHomes.succeed(anna, "push", source.toString(), name, "--readers", "ben");
+        AgentHomes.succeed(anna, "push", source.toString(), name, "--readers", "ben", "--allow", "public");
 
         assertThat(person(anna, "").run("list").out())
                 .contains(name + ":v1 (private)")

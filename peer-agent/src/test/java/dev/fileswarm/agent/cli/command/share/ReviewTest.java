@@ -283,7 +283,7 @@ class ReviewTest extends TwoWritersFixture {
         ok(anna.run("push", patients, "part" + count, "--allow", patients));
         shell("echo more > annas/patients/next");
         ok(anna.run("push", patients, "part" + count));
-        ok(anna.run("offer", patients + "/list", "--readers", "ben"));
+        ok(anna.run("offer", patients + "/list", "--readers", "ben", "--allow", "public"));
     }
 
     @Test
