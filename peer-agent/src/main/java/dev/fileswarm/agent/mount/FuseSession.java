@@ -7,12 +7,10 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.mount.MountRequest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -41,21 +39,16 @@ record FuseSession(Path point, Fuse fuse) implements AutoCloseable {
 
     static FuseSession open(MountRequest request, MountedFiles files) throws AgentException, IOException {
         Path library = FuseSetup.library().orElseThrow(() -> new IOException("libfuse 3 is no longer installed"));
-        Map<String, Object> owner = Files.readAttributes(Path.of("/proc/self"), "unix:uid,gid");
         List<String> options = new ArrayList<>(List.of(
                 "subtype=" + FuseSetup.SUBTYPE,
                 "fsname=" + request.version().artifact(),
-                "uid=" + owner.get("uid"),
-                "gid=" + owner.get("gid"),
+                FuseSetup.ownerOptions(),
                 request.follows()
                         ? "auto_cache,attr_timeout=0,entry_timeout=1"
                         : "ro,kernel_cache,attr_timeout=3600,entry_timeout=3600,negative_timeout=3600"));
         if (request.allowsOthers()) options.add("allow_other");
         if (WITH_THREAD_LIMIT.matcher(library.toString()).matches()) options.add("max_threads=64");
-        FuseBuilder builder = Fuse.builder();
-        builder.setLibraryPath(library.toString());
-        FuseSession session = new FuseSession(
-                request.folder(), builder.build(new FuseFiles(files, builder.errno(), request.follows())));
+        FuseSession session = new FuseSession(request.folder(), load(library, files, request.follows()));
         try {
             session.fuse().mount(FuseSetup.SUBTYPE, request.folder(), "-o" + String.join(",", options));
             return session;
@@ -66,6 +59,17 @@ record FuseSession(Path point, Fuse fuse) implements AutoCloseable {
                     (request.allowsOthers() ? "--allow-other needs the line user_allow_other in /etc/fuse.conf; " : "")
                             + "the agent's account must own the folder, and be able to run fusermount3;"
                             + " a container needs --cap-add SYS_ADMIN");
+        }
+    }
+
+    private static Fuse load(Path library, MountedFiles files, boolean follows) throws AgentException {
+        try {
+            FuseBuilder builder = Fuse.builder();
+            builder.setLibraryPath(library.toString());
+            return builder.build(new FuseFiles(files, builder.errno(), follows));
+        } catch (UnsatisfiedLinkError | UnsupportedOperationException e) {
+            throw ErrorCode.UNSUPPORTED_SYSTEM.exception(
+                    "cannot use " + library + ": " + e.getMessage(), "mounts need libfuse 3 on x86-64 or arm64");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.download.ondemand.TreeReader;
+import dev.fileswarm.agent.download.reader.CachedFiles;
 import dev.fileswarm.agent.download.tree.TreeDownload;
 import dev.fileswarm.agent.platform.Utility;
 import dev.fileswarm.agent.platform.mounts.FuseSetup;
@@ -64,7 +65,8 @@ final class Mount {
         this.reader = reader;
         this.request = stored.request();
         this.ownsFolder = stored.ownsFolder();
-        this.files = new MountedFiles(reader.contents().timeouts().firstByte());
+        this.files = new MountedFiles(
+                reader.contents().timeouts().firstByte(), request.version().time());
     }
 
     MountRequest request() {
@@ -90,11 +92,24 @@ final class Mount {
         newVersions.release();
     }
 
-    /** Fails if the cache would evict what it has prefetched. */
-    void requireRoomToPrefetch() throws AgentException {
-        long sizeBytes = files.shown().map(MountedVersion::sizeBytes).orElse(0L);
+    /** The room that this mount needs in the cache. */
+    long bytesToPrefetch() {
+        return request.prefetches()
+                ? files.shown().map(MountedVersion::sizeBytes).orElse(0L)
+                : 0;
+    }
+
+    /** Fails if the cache would evict what this mount and the others have prefetched. */
+    void requireRoomToPrefetch(long othersBytes) throws AgentException {
+        if (!request.prefetches()) return;
+        if (request.version().tree().isChange()
+                && files.shown().map(MountedVersion::files).orElse(0L) > CachedFiles.MAX_FILES)
+            throw ErrorCode.MOUNT_FAILED.exception(
+                    "--prefetch takes at most " + CachedFiles.MAX_FILES + " files of a synced folder",
+                    "mount a subfolder, or sync the folder");
+        long sizeBytes = othersBytes + bytesToPrefetch();
         long cacheBytes = reader.contents().capacityBytes();
-        if (request.prefetches() && sizeBytes > cacheBytes - cacheBytes / 20)
+        if (sizeBytes > cacheBytes - cacheBytes / 20)
             throw ErrorCode.MOUNT_FAILED.exception(
                     "--prefetch needs a cache of over " + PlainFiles.size(sizeBytes + sizeBytes / 19)
                             + ", and it has room for " + PlainFiles.size(cacheBytes),
@@ -200,7 +215,7 @@ final class Mount {
         while (true) {
             newVersions.drainPermits();
             try (MountedFiles.Use use = files.use()) {
-                requireRoomToPrefetch();
+                requireRoomToPrefetch(0);
                 prefetch(use.version());
                 prefetchProblem = null;
             } catch (AgentException | IOException e) {

@@ -6,6 +6,8 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.download.ondemand.OpenFile;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.TreeId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -33,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class MountedFiles {
     private static final String HIDDEN_PREFIX = ".fileswarm-former-";
 
+    /** The kernel repeats a failed read several times, and each would wait again. So a handle's next reads fail at once for so long. */
+    private static final Duration REPEATS = Duration.ofSeconds(2);
+
+    private static final Duration FAILURE_SHOWN = Duration.ofHours(1);
+
     /** An entry, and the time that it shows. */
     record Node(TreeEntry entry, Instant time) {}
 
@@ -51,7 +58,11 @@ final class MountedFiles {
 
     private record Handle(Pin pin, OpenFile file) {}
 
-    private record Failure(TreeEntry.File file, String text) {}
+    private record Failure(long handle, ContentId content, long offset, String text, long nanos) {
+        boolean isYoungerThan(Duration age) {
+            return System.nanoTime() - nanos < age.toNanos();
+        }
+    }
 
     /** Keeps a version open. */
     record Use(MountedVersion version) implements AutoCloseable {
@@ -62,6 +73,7 @@ final class MountedFiles {
     }
 
     private final Duration patience;
+    private final Instant firstTime;
     private final AtomicLong lastHandle = new AtomicLong();
     private final Map<Long, Handle> handles = new ConcurrentHashMap<>();
     private final Map<Long, Listing> listings = new ConcurrentHashMap<>();
@@ -83,10 +95,15 @@ final class MountedFiles {
     private boolean isClosed;
 
     private volatile @Nullable Failure failure;
+    private volatile @Nullable TreeId newest;
 
-    /** @param patience how long a call waits for the first version */
-    MountedFiles(Duration patience) {
+    /**
+     * @param patience how long a call waits for the first version
+     * @param firstTime the time of the mount point until then
+     */
+    MountedFiles(Duration patience, Instant firstTime) {
         this.patience = patience;
+        this.firstTime = firstTime;
     }
 
     /** Takes over the caller's use of the version. */
@@ -102,7 +119,8 @@ final class MountedFiles {
     }
 
     /** See {@link TreeBody#noteNewer}. */
-    void noteNewest(TreeRequest newest) {
+    void noteNewest(TreeRequest tagged) {
+        newest = tagged.id();
         List<MountedVersion> open;
         synchronized (this) {
             open = Stream.concat(shown().stream(), pins.values().stream().map(pin -> pin.version))
@@ -110,8 +128,8 @@ final class MountedFiles {
                     .toList();
         }
         open.stream()
-                .filter(version -> !version.request().id().equals(newest.id()))
-                .forEach(version -> version.body().noteNewer(newest));
+                .filter(version -> !version.request().id().equals(tagged.id()))
+                .forEach(version -> version.body().noteNewer(tagged));
     }
 
     synchronized Use use() throws IOException, InterruptedException {
@@ -129,8 +147,7 @@ final class MountedFiles {
         synchronized (this) {
             Pin pin = pins.get(path);
             if (pin != null) return Optional.of(new Node(pin.file, pin.version.time()));
-            if (path.isEmpty() && current == null)
-                return Optional.of(new Node(new TreeEntry.Folder(""), Instant.EPOCH));
+            if (path.isEmpty() && current == null) return Optional.of(new Node(new TreeEntry.Folder(""), firstTime));
         }
         try (Use use = use()) {
             return use.version()
@@ -162,18 +179,31 @@ final class MountedFiles {
     /** Fills the buffer, or reads to the end of the file, and returns the number of bytes. */
     int read(long handle, ByteBuffer into, long offset) throws AgentException, IOException, InterruptedException {
         Handle open = handles.get(handle);
+        Failure last = failure;
+        if (last != null && last.handle() == handle && last.isYoungerThan(REPEATS)) throw new IOException(last.text());
         synchronized (this) {
             if (isClosed || open == null) throw new IOException("the mount has ended");
             readers.add(Thread.currentThread());
         }
         try {
             int count = open.file().read(into, offset);
-            Failure last = failure;
-            if (last != null && last.file().path().equals(open.pin().file.path())) failure = null;
+            if (last != null
+                    && last.offset() == offset
+                    && last.content().equals(open.pin().file.content())) failure = null;
             return count;
         } catch (AgentException | IOException e) {
             TreeEntry.File file = open.pin().file;
-            failure = new Failure(file, "cannot read " + TreePaths.quote(file.path()) + ": " + e.getMessage());
+            TreeId later = newest;
+            String cause = later == null
+                            || later.equals(open.pin().version.request().id())
+                    ? ": "
+                    : " of v" + open.pin().version.version().number() + ", which a later version may have replaced: ";
+            failure = new Failure(
+                    handle,
+                    file.content(),
+                    offset,
+                    "cannot read " + TreePaths.quote(file.path()) + cause + e.getMessage(),
+                    System.nanoTime());
             throw e;
         } finally {
             synchronized (this) {
@@ -182,9 +212,11 @@ final class MountedFiles {
         }
     }
 
-    /** Why the last failed read has failed, until that file is read again. */
+    /** Why the last failed read has failed, until it succeeds or an hour has passed. */
     Optional<String> failure() {
-        return Optional.ofNullable(failure).map(Failure::text);
+        return Optional.ofNullable(failure)
+                .filter(last -> last.isYoungerThan(FAILURE_SHOWN))
+                .map(Failure::text);
     }
 
     void release(long handle) {

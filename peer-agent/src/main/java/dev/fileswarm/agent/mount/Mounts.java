@@ -179,7 +179,8 @@ public final class Mounts implements MountsService, AutoCloseable {
                 openReader(request.cacheBytes()));
         try {
             mount.show(request.version(), listener);
-            mount.requireRoomToPrefetch();
+            mount.requireRoomToPrefetch(
+                    mounts.values().stream().mapToLong(Mount::bytesToPrefetch).sum());
             Files.createDirectories(folder.resolveSibling(""));
             mount.attach();
         } catch (AgentException | IOException | InterruptedException | RuntimeException e) {

@@ -101,15 +101,11 @@ class MountReadsTest extends MountFixture {
         mount();
 
         assertThat(shell("tail -c 3 mounted/huge")).isEqualTo("end");
-        // Its chunks have 1 MiB, so a shorter file comes as a content of its own.
-        write("short.bin", TestTree.randomBytes(-3, 3 << 20));
-        push();
-        mounts("ben").unmount(point.toString());
-        mount();
+        // The body's chunks have 1 MiB, so a small part of a file comes in the file's own chunks.
         long before = sentBytes();
-        shell("dd if=mounted/short.bin bs=4k skip=300 count=1 of=/dev/null");
+        shell("dd if=mounted/large.bin bs=4k skip=300 count=1 of=/dev/null");
         assertThat(sentBytes() - before).isLessThan(2 * CHUNK_BYTES);
-        assertReadable("short.bin");
+        assertReadable("large.bin");
     }
 
     @Test

@@ -66,6 +66,8 @@ class MountGuideTest {
             assertThatThrownBy(() -> Files.readString(point.resolve("labels.csv")))
                     .hasMessageContaining("not connected");
             assertThat(ben.run("status").out()).contains("not mounted: anna/birds:v1");
+            assertThat(ben.run("doctor").expect(1).out()).contains("its agent was killed");
+            assertThat(ben.run("withdraw", "anna/birds").expect(3).err()).contains("withdraw " + point);
             network.peerProcess("ben");
             await().atMost(Fileswarm.TIMEOUT)
                     .ignoreExceptions()

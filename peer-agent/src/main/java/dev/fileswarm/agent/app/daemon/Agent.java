@@ -287,7 +287,6 @@ public final class Agent implements AgentService, AutoCloseable {
         jobs.becomeLongLived();
         services.subscriptions().start();
         watches().start(WatchTiming.STANDARD);
-        mounts().start(Mounts.PATIENCE);
         advertising.advertise();
         serveLeft();
     }

@@ -2,11 +2,14 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.mount.MountStore;
+import dev.fileswarm.agent.platform.mounts.FuseSetup;
 import dev.fileswarm.agent.service.mount.MountStatus;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -46,8 +49,22 @@ public record MountRows(Invocation invocation) {
     public List<MountStatus> withoutAgent() throws IOException {
         return new MountStore(invocation.home().file(HomeFile.STORE))
                 .requests().stream()
-                        .map(request -> MountStatus.notMounted(request, "it comes back when the agent starts"))
+                        .map(request -> MountStatus.notMounted(
+                                request,
+                                (FuseSetup.mountPoints().contains(request.folder())
+                                                ? "its agent was killed, so the folder gives errors; "
+                                                : "")
+                                        + "it comes back when the agent starts, as it does if you repeat the mount"))
                         .toList();
+    }
+
+    /** Points to the folder if a word that names nothing else is a mounted artifact. */
+    public Optional<Advice> toEndMountOf(String word) throws IOException {
+        return withoutAgent().stream()
+                .filter(mount -> word.equals(mount.artifact().toString()) || word.equals(mount.subject()))
+                .findFirst()
+                .map(mount -> Advice.of("to end its mount, name the folder: ")
+                        .command("withdraw " + ShellWord.of(mount.path())));
     }
 
     /** The path of the mount whose folder a word names. */

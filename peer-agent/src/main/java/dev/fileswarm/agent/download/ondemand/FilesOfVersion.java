@@ -85,6 +85,13 @@ final class FilesOfVersion {
         return layout.chunkCount() > 1 && sizeBytes < MIN_BODY_CHUNKS * layout.maxChunkLength();
     }
 
+    /** The same for a part of a large file, whose own chunks may be smaller than the body's. */
+    boolean prefersId(TreeEntry.File file, long partBytes) {
+        long chunkBytes = body == null ? 0 : body.layout().maxChunkLength();
+        return prefersId(file.sizeBytes())
+                || Math.max(partBytes, file.content().layout().maxChunkLength()) < chunkBytes;
+    }
+
     /** Returns the body, whose chunks are about to be fetched. */
     ScopedContent useBody() {
         ScopedContent used = Objects.requireNonNull(body);

@@ -50,23 +50,23 @@ public final class OpenFile implements AutoCloseable {
         if (offset >= file.sizeBytes() || !into.hasRemaining()) return 0;
         ByteSpan range = new ByteSpan(offset, Math.min(file.sizeBytes(), offset + into.remaining()));
         if (file.isLarge()) {
-            readAhead(range);
-            body.copy(file, range, ContentReader.Fallback.NONE, into::put);
+            long before = noteRead(range);
+            if (before > 0 && range.end() < file.sizeBytes()) readAhead(range, before);
+            body.copy(file, range, before + range.lengthBytes(), ContentReader.Fallback.NONE, into::put);
             return (int) range.lengthBytes();
         }
         fetching.lockInterruptibly();
         try {
-            body.copy(file, range, ContentReader.Fallback.NONE, into::put);
+            body.copy(file, range, range.lengthBytes(), ContentReader.Fallback.NONE, into::put);
             return (int) range.lengthBytes();
         } finally {
             fetching.unlock();
         }
     }
 
-    private void readAhead(ByteSpan range) throws AgentException, InterruptedException {
-        long end = Math.min(file.sizeBytes(), range.end() + noteRead(range));
-        if (end == range.end()) return;
-        TreeBody.Route route = body.routeOf(file, range);
+    private void readAhead(ByteSpan range, long bytes) throws AgentException, InterruptedException {
+        long end = Math.min(file.sizeBytes(), range.end() + bytes);
+        TreeBody.Route route = body.routeAhead(file, range, bytes + range.lengthBytes());
         synchronized (this) {
             if (ahead == null || !route.content().equals(aheadOf)) {
                 close();

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * what is read                                          how it comes
  * a body                                                by its chunks, from the whole swarm
  * one file of a body, shorter than four of its chunks   by id where a whole copy is online, and otherwise as above
+ * less than one chunk of a file that has smaller ones   the same
  * a change                                              by id
  * </pre>
  *
@@ -66,13 +67,22 @@ public final class TreeBody {
         else new FileReader(files, index, extra, (file, range) -> copy(file, range, extra, sink)).copy(spans, sink);
     }
 
-    /** The same for a range of one file. */
-    void copy(TreeEntry.File file, ByteSpan range, ContentReader.Fallback extra, ContentReader.Sink sink)
+    private void copy(TreeEntry.File file, ByteSpan range, ContentReader.Fallback extra, ContentReader.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        copy(file, range, range.lengthBytes(), extra, sink);
+    }
+
+    /**
+     * The same for a range of one file.
+     *
+     * @param runBytes how much of the file has been read in order, with this range
+     */
+    void copy(TreeEntry.File file, ByteSpan range, long runBytes, ContentReader.Fallback extra, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
         Optional.ofNullable(files.guesses()).ifPresent(guesses -> guesses.noteRead(file));
         boolean wasSuperseded = files.isSuperseded();
         if (!file.isLarge() && copySmall(file, range, extra, sink)) return;
-        Route route = routeOf(file, range, new FilesHere(extra, wasSuperseded));
+        Route route = routeOf(file, range, range, runBytes, new FilesHere(extra, wasSuperseded));
         AtomicLong position = new AtomicLong(range.start());
         try (Lingering.Lease<Library.Registration> _ =
                 route.content().equals(files.body()) ? null : files.detour(file)) {
@@ -136,17 +146,23 @@ public final class TreeBody {
         }
     }
 
-    Route routeOf(TreeEntry.File file, ByteSpan range) throws InterruptedException {
-        return routeOf(file, range, new FilesHere(ContentReader.Fallback.NONE, /* knowsNewer= */ true));
+    /** The route on which to read ahead of a range. */
+    Route routeAhead(TreeEntry.File file, ByteSpan range, long runBytes) throws InterruptedException {
+        FilesHere ofBody = new FilesHere(ContentReader.Fallback.NONE, /* knowsNewer= */ true);
+        Route route = routeOf(file, range, new ByteSpan(range.start(), file.sizeBytes()), runBytes, ofBody);
+        if (!route.content().equals(files.body())) files.detour(file).close(); // it lingers
+        return route;
     }
 
-    private Route routeOf(TreeEntry.File file, ByteSpan range, FilesHere ofBody) throws InterruptedException {
+    /** @param enough if the file's own content is held for this range, nothing speaks for the body */
+    private Route routeOf(TreeEntry.File file, ByteSpan range, ByteSpan enough, long runBytes, FilesHere ofBody)
+            throws InterruptedException {
         ScopedContent own = files.contentOf(file);
         boolean isById = files.body() == null
                 || (file.isLarge()
                         && !files.isInHeldChunks(file, range)
                         && !files.isHere(file, range)
-                        && (reader.holds(own, range) || (files.prefersId(file.sizeBytes()) && files.isOnline(file))));
+                        && (reader.holds(own, enough) || (files.prefersId(file, runBytes) && files.isOnline(file))));
         if (!isById) return new Route(files.useBody(), file.bodyOffset(), ofBody);
         return new Route(own, 0, new ContentReader.Fallback() {
             @Override

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Nothing is synced, so a file of an earlier run is hashed before its first use. Thread-safe.
  */
 public final class CachedFiles implements FileSource {
+    /** For all folders of one cache together. */
+    public static final long MAX_FILES = ChunkCache.MAX_GUESTS;
+
     private static final Logger log = LoggerFactory.getLogger(CachedFiles.class);
 
     private final ChunkCache cache;

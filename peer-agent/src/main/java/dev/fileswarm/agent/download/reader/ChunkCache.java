@@ -52,7 +52,7 @@ final class ChunkCache {
     private static final long PAGE_BYTES = 4_096;
 
     /** Each takes about 300 bytes of memory. */
-    private static final long MAX_GUESTS = Runtime.getRuntime().maxMemory() / 2_000;
+    static final long MAX_GUESTS = Runtime.getRuntime().maxMemory() / 2_000;
 
     sealed interface Evictable {}
 

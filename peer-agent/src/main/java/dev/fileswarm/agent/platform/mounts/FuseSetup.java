@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -51,6 +52,12 @@ public final class FuseSetup {
         } catch (IOException missing) {
             return Stream.empty();
         }
+    }
+
+    /** The mount options that give all files to this process's account. */
+    public static String ownerOptions() throws IOException {
+        Map<String, Object> owner = Files.readAttributes(Path.of("/proc/self"), "unix:uid,gid");
+        return "uid=" + owner.get("uid") + ",gid=" + owner.get("gid");
     }
 
     /** The points at which any agent has mounted a version, also one that has been killed since. Touches none of them. */

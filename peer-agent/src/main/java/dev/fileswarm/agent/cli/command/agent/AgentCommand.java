@@ -24,6 +24,7 @@ import dev.fileswarm.agent.cli.warm.WarmServer;
 import dev.fileswarm.agent.fleet.metrics.AgentMetrics;
 import dev.fileswarm.agent.fleet.metrics.MetricsServer;
 import dev.fileswarm.agent.gateway.http.GatewaySettings;
+import dev.fileswarm.agent.mount.Mounts;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -109,6 +110,7 @@ public abstract class AgentCommand extends Command {
                     if (isForLinks) agent.gateway().stopAfterLastLink();
                 }
                 agent.gateway().becomeLongLived();
+                agent.mounts().start(Mounts.PATIENCE);
                 try (MetricsServer _ = metrics.isPresent() ? serveMetrics(agent, metrics.get()) : null;
                         LocalApi _ = OwnAgent.serve(agent, invocation());
                         WarmServer _ = acceptCommands();

@@ -3,14 +3,17 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.StartCheck;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.bucket.archive.Buckets;
 import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.MetricsAddress;
+import dev.fileswarm.agent.cli.access.MountRows;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.failure.Failures;
@@ -25,6 +28,7 @@ import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.QuotaAdvice;
+import dev.fileswarm.agent.service.mount.MountStatus;
 import dev.fileswarm.agent.service.subscription.BucketAccess;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerInfo;
@@ -60,6 +64,26 @@ final class Examination {
         this.home = invocation.home();
     }
 
+    private void checkMounts() {
+        try {
+            List<MountStatus> stored = new MountRows(invocation).withoutAgent();
+            Optional<LocalApiAddress> address =
+                    stored.isEmpty() ? Optional.empty() : invocation.agent().address();
+            for (MountStatus mount : address.isPresent()
+                    ? new LocalApiClient(address.get()).agent().mounts().list()
+                    : stored) {
+                if (mount.problem() != null)
+                    findings.add(Finding.wrong(
+                            "mount",
+                            MountRows.describe(mount),
+                            mount.problem(),
+                            Advice.of("if you no longer need it: ").command("withdraw " + ShellWord.of(mount.path()))));
+            }
+        } catch (AgentException | IOException e) {
+            // The checks of the home and the ports report that.
+        }
+    }
+
     private interface Look {
         Finding look() throws IOException, AgentException, InterruptedException;
     }
@@ -75,6 +99,7 @@ final class Examination {
         look("disk", this::disk);
         findings.addAll(PlatformCheck.current().findings());
         PlatformCheck.current().ofFuse().ifPresent(findings::add);
+        checkMounts();
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) {
             checkKeys(tracker[0]);
             checkQuotas();

@@ -96,7 +96,12 @@ public final class WithdrawCommand extends Command {
         try {
             withdrawn = stopServing();
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.OFFER_NOT_FOUND) || files.size() > 1 || erased.isEmpty()) throw e;
+            if (!e.is(ErrorCode.OFFER_NOT_FOUND) || files.size() > 1) throw e;
+            if (erased.isEmpty())
+                throw new MountRows(invocation())
+                        .toEndMountOf(files.getFirst())
+                        .map(advice -> e.reworded(String.valueOf(e.getMessage()), advice))
+                        .orElse(e);
         } finally {
             fields.put("revoked", links.noteEnded(invocation()));
         }
