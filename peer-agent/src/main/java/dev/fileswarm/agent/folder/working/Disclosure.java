@@ -212,14 +212,12 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         String start = Printable.escaped(folder.path().toString()) + " is public already: ";
         if (!artifacts.isEmpty())
             return Optional.of(start + "it is published to every machine, as " + namesOf(artifacts));
-        return folder.changes()
-                .map(EntryPair::next)
-                .filter(entry -> entry instanceof TreeEntry.File file
-                        && file.content().sizeBytes() > 0
-                        && privateFolders.isOffered().test(file.content()))
-                .findFirst()
-                .map(file -> start + (folder.index().isSingleFile() ? "it" : TreePaths.quote(file.path()))
-                        + " is offered to every machine");
+        // A private folder may well have a public file among its others.
+        boolean isOffered = folder.index().isSingleFile()
+                && privateFolders
+                        .isOffered()
+                        .test(folder.index().files().iterator().next().content());
+        return isOffered ? Optional.of(start + "it is offered to every machine") : Optional.empty();
     }
 
     private static String namesOf(List<ArtifactId> artifacts) {
