@@ -75,7 +75,7 @@ class MountGuideTest {
 
             anna.run("readers", "birds", "add", "anna");
             anna.run("readers", "birds", "remove", "ben").expect(0);
-            ben.awaitInbox("is no longer mounted");
+            ben.onTerminal().awaitInbox("is no longer mounted");
             assertThat(point).doesNotExist();
         }
     }
