@@ -127,7 +127,7 @@ class PartsTest {
 
     @Test
     void a_private_artifact_is_read_beside_a_public_download_of_the_same_content() {
-        succeed(anna, "push", "d", "secret", "--snapshot", "--readers", "ben");
+        succeed(anna, "push", "d", "secret", "--snapshot", "--readers", "ben", "--allow", "public");
         startSlowDownload();
 
         assertThat(get(ben, "anna/secret/z.txt", "-o", "-").out()).isEqualTo("the end");

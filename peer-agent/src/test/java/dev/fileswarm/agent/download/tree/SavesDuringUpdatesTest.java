@@ -317,7 +317,7 @@ class SavesDuringUpdatesTest {
                 .trees()
                 .push(PushRequest.of(bens, PushTarget.parse("mine")).build(), events::add);
 
-        assertThat(events.toString()).contains("was cut short", "notes (conflict, ben).txt");
+        assertThat(events.toString()).contains("an earlier update", "notes (conflict, ben).txt");
         assertThat(contentOf(bens)).isEqualTo(Map.of("notes.txt", "second", "notes (conflict, ben).txt", "Ben's save"));
     }
 
