@@ -164,13 +164,20 @@ public final class Protector implements AutoCloseable {
     /** Waits for a moment, and then runs a round if one is due. */
     void tick() throws IOException, InterruptedException {
         sleeper.sleep(TICK);
-        isDue |= originals.giveWay(0);
+        if (originals.usedBytes() > 0 && originals.usedBytes() > originals.limitBytes()) giveWay();
         boolean isBusy = isBusy();
         isDue |= lacksRoom && clock.nanos() - nextRoundNanos > ROUTINE_NANOS;
         busyTicks = isBusy ? busyTicks + 1 : 0;
         if (!isDue || (isBusy && busyTicks < MAX_BUSY_TICKS) || clock.nanos() - nextRoundNanos < 0) return;
         isDue = false;
         copyMissing(choose(list()));
+    }
+
+    /** The store may have no order yet, as after a start, and would then delete an overwritten file's only copy before any other. */
+    private void giveWay() throws IOException, InterruptedException {
+        originals.rank(choose(list()).stream().map(Wanted::key).toList());
+        originals.giveWay(0);
+        isDue = true;
     }
 
     /** A sync answers for what was downloaded into its folder. */

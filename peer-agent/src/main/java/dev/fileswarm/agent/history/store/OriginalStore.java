@@ -312,6 +312,8 @@ public final class OriginalStore {
         if (beforeBytes == 0) return false;
         long limitBytes = Math.min(limitBytes(), beforeBytes + roomBytes() - neededBytes);
         synchronized (this) {
+            // One that exceeds the limit by itself would otherwise take all less needed ones with it.
+            keys().stream().filter(key -> key.costBytes() > limitBytes).forEach(this::remove);
             while (usedBytes > Math.max(0, limitBytes))
                 remove(files().firstEntry().getKey());
             return usedBytes < beforeBytes;
