@@ -50,7 +50,7 @@ public final class Protector implements AutoCloseable {
     private static final int MAX_BUSY_TICKS = 20;
     private static final long SLICE_NANOS = TICK.toNanos() / 20;
 
-    /** A member that fetches many files pauses while it places them. So short a lull is no rest. */
+    /** A member that fetches many files pauses while it places them. A pause shorter than this still counts as busy. */
     private static final long MAX_LULL_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** The pause after a round for each file that it has listed. Listing takes about a twentieth of that. */

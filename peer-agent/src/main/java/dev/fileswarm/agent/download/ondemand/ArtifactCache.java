@@ -102,7 +102,7 @@ final class ArtifactCache implements AutoCloseable {
                 if (reader.cached(new ScopedContent(body, scope)).isEmpty()) Files.delete(indexOf(body));
                 else bodies.add(body);
             } catch (InvalidValue.OfContentId e) {
-                log.info("{} in {} is no index", id, folder);
+                log.info("ignoring {} in {}, whose name is not a content id", id, folder);
             }
         }
         if (!small.isEmpty()) announce();

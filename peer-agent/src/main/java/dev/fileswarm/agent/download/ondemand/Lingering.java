@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Values that are opened at their first use, and closed once nobody has used them for a while. Thread-safe. */
+/** Opens each value at its first use, and closes it after an idle timeout. Thread-safe. */
 final class Lingering<K, V> {
     private static final long IDLE_NANOS = Duration.ofSeconds(30).toNanos();
 

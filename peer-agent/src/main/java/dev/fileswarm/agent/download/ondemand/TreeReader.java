@@ -115,7 +115,7 @@ public final class TreeReader implements AutoCloseable {
         try {
             background.execute(task);
         } catch (RejectedExecutionException closed) {
-            // Nobody will read what it would fetch.
+            // The reader is closed, so the task has no use.
         }
     }
 

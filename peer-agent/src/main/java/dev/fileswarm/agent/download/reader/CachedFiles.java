@@ -59,7 +59,7 @@ public final class CachedFiles implements FileSource {
             try {
                 add(new Item(ContentId.parse(name), /* isChecked= */ false));
             } catch (InvalidValue.OfContentId e) {
-                log.info("{} in {} is no cached file", name, folder);
+                log.info("ignoring {} in {}, whose name is not a content id", name, folder);
             }
         }
     }
